@@ -58,7 +58,7 @@ describe('layers', () => {
     ['src/engine/a.ts', "import '../wording/a.ts';", 1],
     ['src/translations/a.ts', "import '../model/a.ts';", 1],
     ['src/ui/debugParts.ts', "import('../debug/views/A.tsx');", 0],
-    ['src/ui/App.tsx', "import type { A } from '../debug/recording/a.ts';", 1],
+    ['src/ui/frame/App.tsx', "import type { A } from '../debug/recording/a.ts';", 1],
     ['src/ui/a.test.ts', "import '../debug/recording/a.ts';", 1],
     ['src/debug/clusterLogs/views/A.tsx', "import '../../../ui/a.ts';\nimport '../a.ts';", 0],
     ['src/debug/clusterLogs/a.ts', "import '../../ui/a.ts';\nimport './views/A.tsx';\nimport 'node:fs';", 3],
@@ -202,7 +202,7 @@ describe('views', () => {
   it('and what they share may not import views either', () => {
     const complaints = viewRule(
       small({
-        'src/ui/App.tsx': "import { A } from './views/a/A.tsx';",
+        'src/ui/frame/App.tsx': "import { A } from './views/a/A.tsx';",
         'src/ui/views/a/A.tsx': "import './b.ts';\nimport '../b/b.ts';\nimport '../../widgets/c.ts';",
         'src/ui/views/b/B.tsx': "const A = lazy(() => import('../a/A.tsx'));",
         'src/ui/views/b/b.test.ts': "import '../a/A.tsx';",
@@ -301,8 +301,8 @@ describe('files', () => {
   it('that nothing leads to are dead', () => {
     const files = small({
       'index.html': '<script type="module" src="/src/main.tsx"></script>',
-      'src/main.tsx': "import './ui/App.tsx'; import.meta.glob('./content/presets/*.txt', { query: '?raw' });",
-      'src/ui/App.tsx': "import './a.css'; new Worker(new URL('../worker/thread.ts', import.meta.url));",
+      'src/main.tsx': "import './ui/frame/App.tsx'; import.meta.glob('./content/presets/*.txt', { query: '?raw' });",
+      'src/ui/frame/App.tsx': "import './a.css'; new Worker(new URL('../worker/thread.ts', import.meta.url));",
       'src/ui/a.css': "@import './b.css';",
       'src/ui/b.css': '',
       'src/ui/dead.ts': "import './deader.ts';",

@@ -125,7 +125,7 @@ export function engineOrderRule(sources: readonly SourceFile[]): string[] {
 function pagePart(path: string): string {
   const [, , part = '', view = ''] = path.split('/');
   if (part === 'views') return `views/${view}`;
-  return path.split('/').length > 3 ? part : '';
+  return path.split('/').length > 3 && part !== 'frame' && part !== 'lazy' ? part : '';
 }
 
 /** Views know nothing of one another, and what they share knows nothing of them: only the frame of the page imports views. */

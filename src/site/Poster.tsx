@@ -3,10 +3,10 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import type { Translation } from '../translations/catalogue.ts';
 import { withTranslation } from '../translations/translate.ts';
+import { type Prerender, PrerenderContext } from '../ui/browser/prerender.ts';
+import { ONE_PANEL_QUERY } from '../ui/browser/useMedia.ts';
 import { createPageStore, type PageState, StoreContext } from '../ui/store/store.ts';
 import { TopBar } from '../ui/views/topbar/TopBar.tsx';
-import { type Prerender, PrerenderContext } from '../ui/widgets/prerender.ts';
-import { ONE_PANEL_QUERY } from '../ui/widgets/useMedia.ts';
 
 export interface PosterScreen {
   readonly state: Partial<PageState>;

@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import type { World } from '../model/world.ts';
 import { t } from '../translations/translate.ts';
-import { describePicture } from '../ui/describePicture.ts';
 import { pictureSource } from '../ui/figures/pictureSource.ts';
-import { Paragraphs } from '../ui/PictureText.tsx';
+import { describePicture } from '../ui/frame/describePicture.ts';
+import { Paragraphs } from '../ui/frame/PictureText.tsx';
 import { createPageStore } from '../ui/store/store.ts';
 import { pictureNotes } from './pictureNotes.ts';
 import { type PictureCell, type PictureRow, pictureTableOf } from './table.ts';

@@ -1,8 +1,8 @@
 // The page's only way into the code that checks other people's programs. Each part is loaded on first use, and the playground works
 // without any of them.
 import type { ComponentType } from 'react';
-import { lazyWithQuestions } from './lazyWithQuestions.ts';
-import { lazyView } from './widgets/lazyView.ts';
+import { lazyView } from './lazy/lazyView.ts';
+import { lazyWithQuestions } from './lazy/lazyWithQuestions.ts';
 
 interface DebugParts {
   readonly Start: ComponentType;

@@ -1,7 +1,7 @@
 // The page's recordings.
 
 import { keepLogs } from '../../ui/app/keptLogs.ts';
-import { session } from '../../ui/session/pageSession.ts';
+import { session } from '../../ui/app/pageSession.ts';
 import { selectLogsReport } from '../../ui/store/selectors.ts';
 import { pageStore } from '../../ui/store/store.ts';
 import { createRecordingLoader, type OpenRecordingOptions } from './recordingLoader.ts';

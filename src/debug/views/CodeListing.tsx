@@ -5,9 +5,9 @@ import { type ChangeEvent, Fragment, useEffect, useMemo, useRef, useState } from
 import { useStore } from 'zustand';
 import { printable } from '../../files/printable.ts';
 import { t } from '../../translations/translate.ts';
-import { session } from '../../ui/session/pageSession.ts';
+import { session } from '../../ui/app/pageSession.ts';
+import { NO_CONTROL } from '../../ui/browser/keepFocus.ts';
 import { Button } from '../../ui/widgets/Button.tsx';
-import { NO_CONTROL } from '../../ui/widgets/keepFocus.ts';
 import { richWith } from '../../ui/widgets/Rich.tsx';
 import { plural } from '../../wording/text/richText.ts';
 import {

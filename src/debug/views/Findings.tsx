@@ -5,7 +5,7 @@ import { countText } from '../../translations/formats.ts';
 import { t } from '../../translations/translate.ts';
 import { useAnnouncement } from '../../ui/announcer/announce.ts';
 import { showDebugStart } from '../../ui/app/debugArea.ts';
-import { session } from '../../ui/session/pageSession.ts';
+import { session } from '../../ui/app/pageSession.ts';
 import { selectHasProblem } from '../../ui/store/problem.ts';
 import { pageStore, usePage } from '../../ui/store/store.ts';
 import { Button } from '../../ui/widgets/Button.tsx';

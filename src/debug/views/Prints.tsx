@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { printable } from '../../files/printable.ts';
 import type { StepIndex } from '../../model/base/ids.ts';
 import { t } from '../../translations/translate.ts';
-import { session } from '../../ui/session/pageSession.ts';
+import { session } from '../../ui/app/pageSession.ts';
 import { selectStep } from '../../ui/store/selectors.ts';
 import { usePage } from '../../ui/store/store.ts';
 import { useThrottled } from '../../ui/store/throttle.ts';

@@ -1,7 +1,7 @@
 // Lists findings and clues. Each is a button that shows it beside the cluster, and seeks to its step in the recording.
 
 import { t } from '../../translations/translate.ts';
-import { session } from '../../ui/session/pageSession.ts';
+import { session } from '../../ui/app/pageSession.ts';
 import { pageStore, usePage } from '../../ui/store/store.ts';
 import { secondsText } from '../../wording/text/richText.ts';
 import { failureReasonDetail, failureReasonTitle } from '../clues/explanationTexts.ts';

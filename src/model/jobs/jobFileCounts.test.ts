@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../ui/sampleJob.fixture.ts';
+import {
+  attempt,
+  coordinator,
+  file,
+  jobWorld,
+  running,
+  store,
+  task,
+  worker,
+} from '../../ui/tests/sampleJob.fixture.ts';
 import { shortTaskLabel } from '../../wording/jobs/taskLabel.ts';
 import { countJobFiles } from './jobFileCounts.ts';
 import { jobTable, taskState } from './jobTable.ts';

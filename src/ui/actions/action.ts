@@ -4,7 +4,7 @@ import type { NodeId } from '../../model/base/ids.ts';
 import type { Command, Selector } from '../../model/scenario/command.ts';
 import type { World } from '../../model/world.ts';
 import type { Untranslated } from '../../translations/translate.ts';
-import { session as pageSession } from '../session/pageSession.ts';
+import { session as pageSession } from '../app/pageSession.ts';
 import type { Session } from '../session/session.ts';
 import type { AreaId } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';

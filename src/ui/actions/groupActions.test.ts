@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { printCommand } from '../../scenario/printCommand.ts';
-import { CONFIGS, OLD_OWNER_STATE, sampleGroupServers, storeWorld } from '../sampleStore.fixture.ts';
-import { worldOf } from '../sampleWorld.fixture.ts';
+import { CONFIGS, OLD_OWNER_STATE, sampleGroupServers, storeWorld } from '../tests/sampleStore.fixture.ts';
+import { worldOf } from '../tests/sampleWorld.fixture.ts';
 import { moveShardOffer } from './groupActions.ts';
 import { contextMenuFor, findAction, type MenuTarget, type TargetActionId } from './targets.ts';
 

@@ -3,15 +3,15 @@ import type { EventRef } from '../../model/base/ids.ts';
 import type { Cursor } from '../../model/scenario/scenario.ts';
 import { t } from '../../translations/translate.ts';
 import type { WhySubject } from '../../wire/why.ts';
+import { session } from '../app/pageSession.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import { notify } from '../session/notices.ts';
-import { session } from '../session/pageSession.ts';
 import { currentCursor } from '../session/requests.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import { selectArea } from '../store/selectors.ts';
 import { type Fold, pageStore, type Selection } from '../store/store.ts';
 import type { TabId } from '../store/tabs.ts';
 import { enlargePanel, openTab, setSelection } from '../store/view.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 
 /** The tab that was open before the selection. It can be the inspector tab itself. */
 let previousTab: TabId = 'logs';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { printCommand } from '../../scenario/printCommand.ts';
-import { attempt, coordinator, jobWorld, running, store, task, worker } from '../sampleJob.fixture.ts';
-import { worldOf } from '../sampleWorld.fixture.ts';
+import { attempt, coordinator, jobWorld, running, store, task, worker } from '../tests/sampleJob.fixture.ts';
+import { worldOf } from '../tests/sampleWorld.fixture.ts';
 import { contextMenuFor, findAction, type MenuTarget, type TargetActionId } from './targets.ts';
 
 const world = jobWorld([

@@ -5,6 +5,7 @@ import { countStops } from '../../model/scenario/director.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { openArea, openTests } from '../app/areas.ts';
 import { loadPreset } from '../app/loadPreset.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import { notify } from '../session/notices.ts';
 import { PAGE_AREAS, TEST_TABS } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
@@ -20,7 +21,6 @@ import {
 import { type PageState, type PanelId, pageStore, type Theme } from '../store/store.ts';
 import { type TabId, VIEW_TABS, type ViewTab } from '../store/tabs.ts';
 import { chooseTab, enlargePanel, openDialog, setPresenting, setSelection } from '../store/view.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import type { Action } from './action.ts';
 import { closeWhy, inspectSelection } from './inspect.ts';
 import { startBufferingKeys, takeBufferedKeys } from './pendingKeys.ts';

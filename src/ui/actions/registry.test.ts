@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { later } from '../../translations/translate.ts';
-import { server, worldOf } from '../sampleWorld.fixture.ts';
 import type { Session } from '../session/session.ts';
 import { AREA_IDS } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';
+import { server, worldOf } from '../tests/sampleWorld.fixture.ts';
 import type { Action } from './action.ts';
 import { ACTIONS, actionsInArea, keyBindings, shortcutOf } from './registry.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../model/world.ts';
-import { clerk, envelope, logOf, server, worldOf } from '../sampleWorld.fixture.ts';
+import { clerk, envelope, logOf, server, worldOf } from '../tests/sampleWorld.fixture.ts';
 import { contextMenuFor, findAction, type MenuTarget, type TargetActionId } from './targets.ts';
 
 const cut = { cut: true, loss: 0, duplicate: 0, latency: [10, 30] as const };

@@ -13,10 +13,10 @@ import { type StoryLine, storyLines } from '../../wording/story/lines.ts';
 import { outcomesText } from '../../wording/story/outcomeTexts.ts';
 import { requestSteps } from '../../wording/story/requestSteps.ts';
 import { count, sentences } from '../../wording/text/richText.ts';
-import { widthInLetters } from '../figures/textWidth.ts';
 import { hasStory, type StoryState } from '../store/freePlay.ts';
 import { createIsFromSender, selectShared } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
+import { widthInLetters } from '../theme/textWidth.ts';
 import { decisionText } from './runTexts.ts';
 
 /** What has happened up to `step`, and hasn't been said. It outlasts the story that it came from. */

@@ -1,6 +1,7 @@
 // The keys of a lesson, for the clip of an answer.
+
+import { focusSource } from '../browser/focusSource.ts';
 import { pageStore } from '../store/store.ts';
-import { focusSource } from '../widgets/focusSource.ts';
 import { clipPlayer } from './clipPlayer.ts';
 
 const KEYS: Readonly<Record<string, () => void>> = {

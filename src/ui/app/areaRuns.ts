@@ -1,7 +1,6 @@
 // Keeps each area's run while the engine has another area's. Loading this module starts that, so the code that opens
 // a run needn't care what it replaces. A run that is replaced within its area is left to Back (`visits.ts`).
 
-import { session } from '../session/pageSession.ts';
 import type { AreaId } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { asReplayOf, replayedSheet, screenOfArea } from '../store/screen.ts';
@@ -9,6 +8,7 @@ import { STORAGE_KEYS } from '../store/storage.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { returnToRecording } from './debugArea.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
+import { session } from './pageSession.ts';
 import { restoreSavedVisit } from './restoreVisit.ts';
 import { storeVisit } from './storeVisit.ts';
 

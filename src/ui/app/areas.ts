@@ -1,11 +1,12 @@
 // Switches between the page's areas (Learn, Play, ...). Each area's run is saved and restored on return.
-import { session } from '../session/pageSession.ts';
+
 import { type AreaId, areaHasRun, type TestTabId } from '../store/areas.ts';
 import { asReplayOf, replayedSheet, screenInArea, screenWithoutSheet } from '../store/screen.ts';
 import { selectArea, selectIsSheetOpen } from '../store/selectors.ts';
 import { saveStartArea } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { queueNavigation } from './navigationQueue.ts';
+import { session } from './pageSession.ts';
 
 export const openArea = (area: AreaId): Promise<void> => queueNavigation(() => switchTo(area));
 

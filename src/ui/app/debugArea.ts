@@ -1,10 +1,10 @@
 // Enters the Debug area.
 import type { StepIndex } from '../../model/base/ids.ts';
-import { session } from '../session/pageSession.ts';
 import { screenOfArea } from '../store/screen.ts';
 import { selectLogsReport } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 /** Shows the Debug area's start screen for opening files (true), or the open recording (false). */
 export function showDebugStart(isStart: boolean): void {

@@ -8,16 +8,16 @@ import { isForStudents } from '../../scenario/forStudents.ts';
 import { inEnglish, verbatim } from '../../translations/translate.ts';
 import { clipPlayer, type Playback, playbackStore } from '../answers/clipPlayer.ts';
 import { timeAt } from '../answers/schedule.ts';
+import { prefersReducedMotion } from '../browser/useMedia.ts';
 import { lessonState } from '../lessons/lesson.ts';
 import { goBack, goForward, goOnOrGiveUp } from '../lessons/lessonControl.ts';
 import { selectLessonHelp } from '../lessons/lessonHelp.ts';
 import { stateAtStop } from '../lessons/rewind.ts';
-import { session } from '../session/pageSession.ts';
 import { selectArea, selectIsSheetOpen, selectOpenSheet } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
-import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { type DeckEvent, isAtEdge, watchDeckKeys } from './deck.ts';
+import { session } from './pageSession.ts';
 import { MAX_LINK_STEPS, openLink } from './permalink.ts';
 
 const integerUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));

@@ -8,9 +8,9 @@ import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import { print } from '../../scenario/print.ts';
 import { withoutCaptions, withoutStops } from '../../scenario/withoutStops.ts';
 import { flatRunOf, type OwnRun, ownRunOf } from '../lessons/ownRun.ts';
-import { session } from '../session/pageSession.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
+import { session } from './pageSession.ts';
 import { scenarioWithReadersCommands } from './runByHand.ts';
 
 /** A newcomer doesn't know yet that a run can be paused, so theirs plays on, with `autoplay`. */

@@ -21,12 +21,12 @@ import { countStops } from '../../model/scenario/director.ts';
 import { parse } from '../../scenario/parse.ts';
 import { t } from '../../translations/translate.ts';
 import { linkProblemText } from '../../wording/problems/linkProblem.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY, readLessonDraft } from '../store/lessonDraft.ts';
 import { readBackups } from '../store/saved.ts';
 import { pageStore } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
 import type { DroppedFile } from './droppedFolders.ts';
+import { backgroundEngine } from './pageSession.ts';
 import { readScenarioFile } from './scenarioFile.ts';
 
 export type GradingStatus =

@@ -1,8 +1,8 @@
 // Opens a preset that the user has chosen.
 import { beginsWithLogs } from '../../model/scenario/director.ts';
-import { session } from '../session/pageSession.ts';
 import { pageStore } from '../store/store.ts';
 import { openTab, showArea } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 /** Starts a preset scenario in the Play area. In presentation mode, it waits at its first caption. */
 export async function loadPreset(id: string): Promise<void> {

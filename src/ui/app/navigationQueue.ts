@@ -1,6 +1,6 @@
 // Opens areas and history entries one after the other. Each takes several requests to the engine, and a second one
 // in between would save a half-opened run in place of the whole one.
-import { session } from '../session/pageSession.ts';
+import { session } from './pageSession.ts';
 
 let last: Promise<void> | null = null;
 

@@ -8,11 +8,11 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { print } from '../../scenario/print.ts';
 import { withoutCaptions } from '../../scenario/withoutStops.ts';
 import { loadAnswer } from '../answers/loadAnswer.ts';
-import { session } from '../session/pageSession.ts';
 import { currentCursor } from '../session/requests.ts';
 import { selectOpenSheet } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 /** Returns the sheet that answers a question; null if no question has this id. */
 export async function sheetOfQuestion(question: string): Promise<Sheet | null> {

@@ -13,11 +13,11 @@ import { reparse } from '../../scenario/sourceText.ts';
 import { t } from '../../translations/translate.ts';
 import { explainEvent } from '../actions/inspect.ts';
 import { notify } from '../session/notices.ts';
-import { session } from '../session/pageSession.ts';
 import { replayedSheet } from '../store/screen.ts';
 import { selectOpenSheet, withUserCommands } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { openSheet, playReplay } from './openSheet.ts';
+import { session } from './pageSession.ts';
 
 export const openChart = (scenario: Scenario): void => openSheet({ kind: 'chart', scenario });
 

@@ -1,12 +1,12 @@
 // Opens the default run of a page area.
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { varying } from '../../translations/scenarioText.ts';
-import { session } from '../session/pageSession.ts';
 import type { AreaId } from '../store/areas.ts';
 import { readStorage, STORAGE_KEYS } from '../store/storage.ts';
 import { BLANK_SCENARIO } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { FIRST_LESSON } from './firstScenario.ts';
+import { session } from './pageSession.ts';
 
 /**
  * The Play area's default cluster. It has no script. With this seed, the first candidate wins. It has two clients, one for each

@@ -4,13 +4,13 @@ import { linkOfStaticPage } from '../../links/staticPages.ts';
 import { later, t } from '../../translations/translate.ts';
 import { DEBUG_PARTS } from '../debugParts.ts';
 import { isReload } from '../firstVisit/reader.ts';
-import { session } from '../session/pageSession.ts';
 import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readStartArea, readStorage, STORAGE_KEYS } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
+import { session } from './pageSession.ts';
 import type { LinkError } from './permalink.ts';
 
 /** Returns the area to open when the URL has no link. `?area=debug` overrides the saved area. */

@@ -1,11 +1,11 @@
 // Opens the lesson editor. The editor stays open while the current run is its preview; loading another run closes it.
 
 import { ownRunOf, runBeforeEditor } from '../lessons/ownRun.ts';
-import { session } from '../session/pageSession.ts';
 import { replaceLessonDraft } from '../store/lessonDraft.ts';
 import { screenOfArea } from '../store/screen.ts';
 import { BLANK_SCENARIO, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 /** If `text` is given, it replaces the lesson draft, and the old draft is backed up. */
 export async function openLessonEditor(text?: string): Promise<void> {

@@ -1,7 +1,6 @@
 // Starts the page: it shows the run of the URL, or the run before a reload.
 import { isReload, navigationType } from '../firstVisit/reader.ts';
 import { watchLinearizability } from '../session/historyVerdict.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
 import { watchDraft } from '../store/draft.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readPresentedArea, repairHistoryEntry, replaceUrlFragment } from '../store/storage.ts';
@@ -9,6 +8,7 @@ import { pageStore } from '../store/store.ts';
 import { setPresenting, showArea, watchPresentation } from '../store/view.ts';
 import { watchFileDrops } from './fileDrops.ts';
 import { openFirstUrl } from './openFromUrl.ts';
+import { backgroundEngine } from './pageSession.ts';
 import { watchUnsavedWork } from './unsavedWork.ts';
 
 /** Calls `onShown` as soon as the store has what the address names. */

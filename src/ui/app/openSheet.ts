@@ -4,11 +4,11 @@ import type { StepIndex } from '../../model/base/ids.ts';
 import type { Drawing } from '../../model/drawing/drawing.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
-import { session } from '../session/pageSession.ts';
 import { asReplayOf } from '../store/screen.ts';
 import { selectOpenSheet } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { setPresenting, setSheet } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 export function openSheet(sheet: Sheet): void {
   setPresenting(false);

@@ -15,7 +15,6 @@ import { type Action, runAction } from '../actions/action.ts';
 import { DRAW_LOGS_ACTION, PRESENTATION_ACTION, SHARE_ACTION, WRITE_LESSON_ACTION } from '../actions/pageActions.ts';
 import { openLesson } from '../lessons/openLesson.ts';
 import { notify } from '../session/notices.ts';
-import { session } from '../session/pageSession.ts';
 import { findMoment, type MomentName } from '../sideRuns/moments.ts';
 import { selectIsRunVisible } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
@@ -26,6 +25,7 @@ import { loadPreset } from './loadPreset.ts';
 import { sheetOfQuestion } from './openAnswer.ts';
 import { openMeasurement } from './openChart.ts';
 import { openSheet } from './openSheet.ts';
+import { session } from './pageSession.ts';
 import { type LinkError, openLink } from './permalink.ts';
 
 const isLesson = (id: string): boolean => LESSONS.some((lesson) => lesson.id === id);

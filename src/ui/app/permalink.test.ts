@@ -6,8 +6,8 @@ import { notify } from '../session/notices.ts';
 import { allowCodeOf } from '../session/ownCode.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { linkToStart } from '../sideRuns/labResults.ts';
+import { decodeSelection, encodeSelection } from '../store/linkSelection.ts';
 import type { Selection } from '../store/store.ts';
-import { decodeSelection, encodeSelection } from './linkSelection.ts';
 import { currentLink, openLink } from './permalink.ts';
 
 describe('what was selected, as a word of a link', () => {

@@ -1,7 +1,7 @@
 // Plays a scenario from its text, in the Play area.
 import { parse } from '../../scenario/parse.ts';
-import { session } from '../session/pageSession.ts';
 import { showArea } from '../store/view.ts';
+import { session } from './pageSession.ts';
 
 export async function playScenarioText(text: string): Promise<void> {
   const parsed = parse(text);

@@ -3,13 +3,13 @@ import { t } from '../../translations/translate.ts';
 import { markPlayedCommands } from '../lessons/replay.ts';
 import { selectAwaitsResult, selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { notify } from '../session/notices.ts';
-import { mayAutoplay, session } from '../session/pageSession.ts';
 import { asReplayOf, replayedSheet, screenWithoutSheet } from '../store/screen.ts';
 import { selectIsRunVisible } from '../store/selectors.ts';
 import type { StorageKey } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { returnToRecording } from './debugArea.ts';
+import { mayAutoplay, session } from './pageSession.ts';
 import { openLink } from './permalink.ts';
 import { isOldVisit, readVisit, type Visit } from './savedVisit.ts';
 

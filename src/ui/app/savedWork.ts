@@ -26,7 +26,7 @@ import {
   workFileText,
   workToImport,
 } from '../store/workFile.ts';
-import { downloadFile } from '../widgets/downloadFile.ts';
+import { downloadFile } from './files/downloadFile.ts';
 import { linkToPlayRun } from './playRun.ts';
 
 /** Browsers store about 5 million characters per site, and a character takes up to three bytes. */

@@ -2,9 +2,9 @@
 
 import type { MemberKind } from '../../model/raft/members.ts';
 import type { ServerNode } from '../../model/world.ts';
+import { textWidth } from '../theme/textWidth.ts';
 import { clamp, round } from './geometry.ts';
 import { LEADER_CORNER_RATIO } from './serverShape.ts';
-import { textWidth } from './textWidth.ts';
 import './server.css';
 
 /** A server is drawn by its role, or as crashed. */

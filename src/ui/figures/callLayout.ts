@@ -6,8 +6,8 @@ import { opKey } from '../../model/kv/kv.ts';
 import type { Operation } from '../../model/kv/operation.ts';
 import { perLanguage } from '../../translations/translate.ts';
 import type { LinearizabilityResult } from '../../wire/protocol.ts';
+import { textWidth } from '../theme/textWidth.ts';
 import { type BarText, barText } from './callTexts.ts';
-import { textWidth } from './textWidth.ts';
 
 /** All lengths here are CSS px at the default root font size. */
 const FONT_SIZE_PX = 12;

@@ -3,6 +3,7 @@ import type { Term } from '../../model/base/ids.ts';
 import type { Entry, LogEnd } from '../../model/raft/raft.ts';
 import { t, verbatim } from '../../translations/translate.ts';
 import { fitOpText } from '../../wording/text/fitOp.ts';
+import { CODE_LETTER_EM } from '../theme/textWidth.ts';
 import { comparedLog, orderSign, termWord } from './decisionTexts.ts';
 import type { Card, Exchange } from './exchange.ts';
 import { clamp } from './geometry.ts';
@@ -21,7 +22,6 @@ import {
   wordsAt,
   wordsWidth,
 } from './shapes.ts';
-import { CODE_LETTER_EM } from './textWidth.ts';
 
 /** The distance from a card's edge to its entries. */
 export const CARD_PADDING = 4;

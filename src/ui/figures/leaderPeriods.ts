@@ -2,8 +2,8 @@
 import type { NodeId, Term, Tick } from '../../model/base/ids.ts';
 import type { Milestone } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
+import { textWidth } from '../theme/textWidth.ts';
 import { clamp } from './geometry.ts';
-import { textWidth } from './textWidth.ts';
 import { type TimeWindow, timeScale } from './timeWindow.ts';
 
 /** A period with a leader (`reign`), with an election, or with neither. In an election, `leader` is the candidate. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, AppendEntriesReply } from '../../model/raft/raft.ts';
-import { entry } from '../sampleWorld.fixture.ts';
+import { entry } from '../tests/sampleWorld.fixture.ts';
 import { messageAppearance } from './messageAppearance.ts';
 
 const append = (count: number): AppendEntries => ({

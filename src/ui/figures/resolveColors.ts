@@ -3,7 +3,7 @@
 import { FIRST_SHARD_GROUP } from '../../model/kv/shard.ts';
 import { GROUP_COLOR_COUNT, groupBorderColor, groupColor } from '../theme/groupColor.ts';
 import { TERM_COLOR_COUNT, termColor, termContrastColor } from '../theme/termColor.ts';
-import { FONTS } from './textWidth.ts';
+import { FONTS } from '../theme/textWidth.ts';
 
 /** The `rgb(...)` value of each CSS name such as `var(--text)`, and the font of the number inside a message. */
 export interface PainterColors {

@@ -1,6 +1,6 @@
 // The boxes, texts and lines that a decision is drawn with, and the table that it is drawn on. Lengths are in page units.
 import type { LogIndex, NodeId, Term } from '../../model/base/ids.ts';
-import { textWidth } from './textWidth.ts';
+import { textWidth } from '../theme/textWidth.ts';
 
 export interface Span {
   readonly from: number;

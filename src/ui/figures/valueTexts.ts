@@ -1,7 +1,7 @@
 // Shortens keys and their values, for stores, snapshots and shards. Lengths are in letters of the code font.
 import { type StoreData, valueOfKey } from '../../model/kv/stores.ts';
 import { keyOrValueText, writtenText } from '../../wording/text/op.ts';
-import { widthInLetters } from './textWidth.ts';
+import { widthInLetters } from '../theme/textWidth.ts';
 
 export const lettersOf = (text: string): number => widthInLetters(text, 'code');
 

@@ -1,7 +1,8 @@
 // The script at the end of each HTML file. It shows the poster, and asks at once for all files that the address needs. Browsers run
 // it after the style sheets have arrived, so these downloads don't delay the poster.
+
+import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import { readStartArea, readStorage, STORAGE_KEYS } from '../store/storage.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 import type { PageData } from './bootData.ts';
 import { downloadOrder, type Manifest, type PageContents, type PartId, planVisit } from './plan.ts';
 import { showPoster } from './poster.ts';

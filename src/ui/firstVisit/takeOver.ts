@@ -1,5 +1,5 @@
 // Replaces the poster by the live page, and repeats a tap that the poster has got.
-import { prefersReducedMotion } from '../widgets/useMedia.ts';
+import { prefersReducedMotion } from '../browser/useMedia.ts';
 import { glidePictures } from './glide.ts';
 import { TAP_TARGETS } from './poster.ts';
 import './poster.css';

@@ -1,7 +1,7 @@
 // Replaces "click" by "tap" in goals and hints on a touch screen. In other texts, the word may be a key or a value.
 // A translation must use one word that fits both.
 import { verbatim } from '../../translations/translate.ts';
-import { matchesMedia, useMedia } from '../widgets/useMedia.ts';
+import { matchesMedia, useMedia } from '../browser/useMedia.ts';
 
 const TOUCH_QUERY = '(pointer: coarse)';
 

@@ -6,13 +6,13 @@ import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import type { MilestoneKind } from '../../model/timeline.ts';
 import { serversOf } from '../../model/world.ts';
 import { isForStudents } from '../../scenario/forStudents.ts';
-import { mayAutoplay, session } from '../session/pageSession.ts';
+import { mayAutoplay, session } from '../app/pageSession.ts';
+import { prefersReducedMotion } from '../browser/useMedia.ts';
 import { firstStopBetween, isRepeatedViolation } from '../session/playbackStops.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { selectIsInPuzzle, selectLastLessonCommand, selectOpeningStep } from '../store/selectors.ts';
 import { NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
 import { setSelection } from '../store/view.ts';
-import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { goalReachedDifferently, replayGoalSolution } from './goalSolution.ts';
 import {
   comingStop,

@@ -6,7 +6,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { parse } from '../../scenario/parse.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
-import { fetchJobData, session } from '../session/pageSession.ts';
+import { fetchJobData, session } from '../app/pageSession.ts';
 import { createSession } from '../session/session.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/progress.ts';

@@ -7,7 +7,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { TRIAL_TAIL_MS } from '../../scenario/bounds.ts';
 import { t } from '../../translations/translate.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
+import { backgroundEngine } from '../app/pageSession.ts';
 import { shownMoment } from '../session/tour.ts';
 import { withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';

@@ -2,8 +2,8 @@
 import { messageId } from '../../model/network/message.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { envelopeOfMove } from '../../model/scenario/puzzleMoves.ts';
+import { prefersReducedMotion } from '../browser/useMedia.ts';
 import type { PageStore } from '../store/store.ts';
-import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { AT_REST, moveMotion } from './heldMessages.ts';
 
 /** The real time of each of the two motions. */

@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import { PUZZLES_CHAPTER } from '../../content/lessons/puzzles.ts';
 import type { Command } from '../../model/scenario/command.ts';
+import { session } from '../app/pageSession.ts';
 import { read } from '../session/page.fixture.ts';
-import { session } from '../session/pageSession.ts';
 import { NO_LESSON_HELP, pageStore } from '../store/store.ts';
 import { selectLessonHelp } from './lessonHelp.ts';
 import { forwardInPuzzle, makeMove, undoLosingMove } from './puzzleControl.ts';
 
-vi.mock('../session/pageSession.ts', async () => {
+vi.mock('../app/pageSession.ts', async () => {
   const { testSession } = await import('../session/page.fixture.ts');
   const { pageStore: store } = await import('../store/store.ts');
   return { session: testSession({ store }).session, prefersReducedMotion: () => true };

@@ -4,7 +4,7 @@ import type { Command } from '../../model/scenario/command.ts';
 import { currentPuzzle, type LessonStop } from '../../model/scenario/director.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
-import { session } from '../session/pageSession.ts';
+import { session } from '../app/pageSession.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { selectHintsPassed, selectLessonHelp, updateHelp } from './lessonHelp.ts';

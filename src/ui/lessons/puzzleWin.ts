@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { LessonStop } from '../../model/scenario/director.ts';
 import type { PuzzleReview } from '../../model/scenario/puzzleReview.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
+import { backgroundEngine } from '../app/pageSession.ts';
 import { createSideRun, type SideRun } from '../sideRuns/sideRun.ts';
 import { withUserCommands } from '../store/selectors.ts';
 import { type PageStore, pageStore } from '../store/store.ts';

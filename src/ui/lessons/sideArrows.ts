@@ -1,8 +1,9 @@
 // In a lesson, ← and → go back and forward, and forward gives an answer away. But a reader who is among the servers or the
 // choices expects these keys to move the focus.
+
+import { isFocusedByRemote, isNavigatingByKeys } from '../browser/focusSource.ts';
 import { selectArea, selectIsPresenting, selectIsRunVisible } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
-import { isFocusedByRemote, isNavigatingByKeys } from '../widgets/focusSource.ts';
 import { selectIsLecture } from './lessonHelp.ts';
 
 type KeyPress = Pick<KeyboardEvent, 'key' | 'target'>;

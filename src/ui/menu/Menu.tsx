@@ -18,6 +18,7 @@ import { printCommand } from '../../scenario/printCommand.ts';
 import { t } from '../../translations/translate.ts';
 import { messageTypeName } from '../../wording/text/message.ts';
 import { runAction } from '../actions/action.ts';
+import { messageBreakpoint, toggleBreakpoint } from '../actions/breakpoints.ts';
 import { ADD_SERVER_ACTION } from '../actions/memberActions.ts';
 import { findMessageInFlight } from '../actions/networkActions.ts';
 import { takeBufferedKeys } from '../actions/pendingKeys.ts';
@@ -31,9 +32,9 @@ import {
   type OfferedSection,
   targetName,
 } from '../actions/targets.ts';
+import { session } from '../app/pageSession.ts';
+import { useMedia } from '../browser/useMedia.ts';
 import { aboutExpecting, expectKey, selectCanExpect } from '../script/expectValue.ts';
-import { session } from '../session/pageSession.ts';
-import { messageBreakpoint, toggleBreakpoint } from '../store/breakpoints.ts';
 import {
   selectArea,
   selectHasCharacterKeys,
@@ -45,7 +46,6 @@ import { type PageState, pageStore, type Selection, usePage } from '../store/sto
 import { setSelection } from '../store/view.ts';
 import { upToWidth } from '../theme/sizes.ts';
 import { richWith } from '../widgets/Rich.tsx';
-import { useMedia } from '../widgets/useMedia.ts';
 import './menu.css';
 
 /** A menu item. It performs a command, or else has its own `run`. */

@@ -1,8 +1,8 @@
 // Shows the context menu. `showMenu` loads this file when it's first needed.
 import { createElement } from 'react';
 import type { MenuTarget } from '../actions/targets.ts';
+import { session } from '../app/pageSession.ts';
 import { catchUpWithGoal } from '../lessons/lessonControl.ts';
-import { session } from '../session/pageSession.ts';
 import { selectArea } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { Menu } from './Menu.tsx';

@@ -1,8 +1,8 @@
 // What the page does when the user steps, or a run stops at a breakpoint.
 import { messageId } from '../../model/network/message.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import { selectArea } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
 
 /**
  * Marks the step and opens its card, as a debugger does when it stops. A selected message gives way to the card once

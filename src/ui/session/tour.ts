@@ -3,7 +3,7 @@ import type { Tick } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { compareMoments, type Moment } from '../../model/scenario/moment.ts';
 import type { Milestone } from '../../model/timeline.ts';
-import { decodeSelection } from '../app/linkSelection.ts';
+import { decodeSelection } from '../store/linkSelection.ts';
 import { selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
 import type { PageState } from '../store/store.ts';

@@ -6,7 +6,7 @@ import { nextTurn } from '../../model/measure/turns.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { rowScenario } from '../../scenario/rows.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
-import { fetchJobData } from '../session/pageSession.ts';
+import { fetchJobData } from '../app/pageSession.ts';
 import { reasonOf } from '../workers/background.ts';
 import { type WorkerPool, workerPool } from '../workers/pool.ts';
 

@@ -4,7 +4,7 @@ import type { Tick } from '../../model/base/ids.ts';
 import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import { withoutBugs } from '../../scenario/withoutBugs.ts';
 import type { RunDifference } from '../../wire/protocol.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
+import { backgroundEngine } from '../app/pageSession.ts';
 import { createPlayer } from '../session/player.ts';
 import { createSideRun, type SideRun } from './sideRun.ts';
 

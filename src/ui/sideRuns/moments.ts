@@ -4,7 +4,7 @@ import { scenarioOfRun } from '../../content/questions/runs.ts';
 import type { FoundMoment } from '../../model/scenario/foundMoment.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
-import { backgroundEngine } from '../session/pageSession.ts';
+import { backgroundEngine } from '../app/pageSession.ts';
 
 /** `at` are words of a stop or caption. */
 export type MomentName = RunName & { readonly at?: string };

@@ -1,8 +1,8 @@
 // An extra run with its own engine and store. Views show it through `StoreContext`.
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { t } from '../../translations/translate.ts';
+import { fetchJobData } from '../app/pageSession.ts';
 import { applyFrame } from '../session/applyFrame.ts';
-import { fetchJobData } from '../session/pageSession.ts';
 import { reachedTime } from '../session/player.ts';
 import { createEngineRequests, type EngineRequests, SEEK_SLICE_MS } from '../session/requests.ts';
 import { createPageStore, type PageStore } from '../store/store.ts';

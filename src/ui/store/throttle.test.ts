@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { World } from '../../model/world.ts';
-import { logOf, server, worldOf } from '../sampleWorld.fixture.ts';
+import { logOf, server, worldOf } from '../tests/sampleWorld.fixture.ts';
 import { type PageState, pageStore } from './store.ts';
 import { needsImmediateUpdate, THROTTLED_STORES } from './throttle.ts';
 

@@ -1,7 +1,7 @@
 // Changes what the user sees, without asking the engine: the selection, the open tab and dialog, the draft.
 
 import type { Sheet } from '../../model/drawing/sheet.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../widgets/useMedia.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import type { AreaId } from './areas.ts';
 import { selectHasProblem } from './problem.ts';
 import type { Screen } from './screen.ts';

@@ -1,7 +1,7 @@
 // The menu that a button opens below itself, for use in Ariakit's `MenuProvider`.
 import { Menu, type MenuProps, useMenuContext } from '@ariakit/react';
 import { useEffect } from 'react';
-import { isUsingKeys } from './focusSource.ts';
+import { isUsingKeys } from '../browser/focusSource.ts';
 
 export function ButtonMenu({ className, ...props }: MenuProps) {
   const menu = useMenuContext();

@@ -1,6 +1,6 @@
 // Says why a scenario's captions have ended early. The explanation is loaded only when a line has failed.
 import type { Director } from '../../model/scenario/director.ts';
-import { lazyView } from './lazyView.ts';
+import { lazyView } from '../lazy/lazyView.ts';
 
 const Reason = lazyView(() => import('./CaptionsEndedReason.tsx'));
 

@@ -3,11 +3,11 @@ import { X } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { t } from '../../translations/translate.ts';
 import { openArea } from '../app/areas.ts';
+import { isComposing } from '../browser/isComposing.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { selectArea } from '../store/selectors.ts';
 import { pageStore, usePage } from '../store/store.ts';
 import { Button } from './Button.tsx';
-import { isComposing } from './isComposing.ts';
 
 /** What lies above the sheet, and closes first. */
 const LAYERS = 'dialog[open], [role=menu]:not([hidden]), .term-meaning';

@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { t } from '../../translations/translate.ts';
 import { LiveRegion } from '../announcer/LiveRegion.tsx';
+import { isComposing } from '../browser/isComposing.ts';
 import { Button } from './Button.tsx';
-import { isComposing } from './isComposing.ts';
 
 /** Opens when mounted, and calls `onClose` on every way of closing. `foot` holds the buttons. */
 export function Dialog(props: {

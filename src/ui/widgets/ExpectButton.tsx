@@ -1,10 +1,10 @@
 // The button that turns a value of a server into a check.
 import { Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { lazyView } from '../lazy/lazyView.ts';
 import { selectCanExpect, selectServerToCheck } from '../script/expectValue.ts';
 import { type PageState, usePage } from '../store/store.ts';
 import { LazyMenu } from './LazyMenu.tsx';
-import { lazyView } from './lazyView.ts';
 import './expect.css';
 
 const ExpectMenu = lazyView(() => import('./ExpectMenu.tsx'));

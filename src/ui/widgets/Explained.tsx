@@ -5,6 +5,7 @@ import { isGoalOpen } from '../../model/scenario/director.ts';
 import type { World } from '../../model/world.ts';
 import { type GlossaryTerm, glossaryDefinition } from '../../wording/glossary.ts';
 import { announce } from '../announcer/announce.ts';
+import { lazyView } from '../lazy/lazyView.ts';
 import { findMentions, type MentionHighlight, mentionHighlight, vocabularyOf } from '../lessons/mentions.ts';
 import { usePageAtStop } from '../lessons/rewind.ts';
 import { hasLogs } from '../lessons/sceneSpec.ts';
@@ -14,7 +15,6 @@ import { selectHover, selectScenario, selectWorld } from '../store/selectors.ts'
 import { type HoverTarget, pageStore, usePage } from '../store/store.ts';
 import { setHover } from '../store/view.ts';
 import { termColors } from '../theme/termColor.ts';
-import { lazyView } from './lazyView.ts';
 import { type AnnotatedWord, splitLessonText } from './textPieces.ts';
 import './explained.css';
 

@@ -1,6 +1,6 @@
 // The button of a menu. The menu itself is loaded when the pointer or the focus gets to the button.
 import { type ReactNode, useState } from 'react';
-import type { LazyView } from './lazyView.ts';
+import type { LazyView } from '../lazy/lazyView.ts';
 
 /** `label` is the accessible name for a button that shows only an icon. */
 export function LazyMenu(props: {

@@ -1,8 +1,8 @@
 // A name in a sentence. A click selects the named item.
 import './mentionButton.css';
+import { translateAttribute } from '../browser/translateAttribute.ts';
 import type { Selection } from '../store/store.ts';
 import { setHover, setSelection } from '../store/view.ts';
-import { translateAttribute } from './translateAttribute.ts';
 
 export function MentionButton({ target, children }: { readonly target: Selection; readonly children: string }) {
   return (

@@ -5,10 +5,10 @@ import { t } from '../../translations/translate.ts';
 import { messageText } from '../../wording/text/message.ts';
 import { capitalize } from '../../wording/text/richText.ts';
 import { useAnnouncement } from '../announcer/announce.ts';
+import { type FocusedRow, followRow, rowKey } from '../browser/focusedRow.ts';
+import { focusSource } from '../browser/focusSource.ts';
 import { setHover } from '../store/view.ts';
 import { Button, ButtonGroup } from './Button.tsx';
-import { type FocusedRow, followRow, rowKey } from './focusedRow.ts';
-import { focusSource } from './focusSource.ts';
 import './messageList.css';
 
 export interface MessageButton {

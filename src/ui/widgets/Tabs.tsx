@@ -1,7 +1,7 @@
 // A row of tabs above one panel, with the standard keys: arrows, Home and End.
 import { type KeyboardEvent as ReactKeyboardEvent, type ReactNode, useLayoutEffect } from 'react';
 import { t, type Untranslated } from '../../translations/translate.ts';
-import { useSize } from './useSize.ts';
+import { useSize } from '../browser/useSize.ts';
 
 export interface TabItem<Id extends string> {
   readonly id: Id;

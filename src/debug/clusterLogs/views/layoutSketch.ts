@@ -10,8 +10,8 @@ import {
   pointOnCubic,
   translateBox,
 } from '../../../ui/figures/geometry.ts';
-import { textWidth, truncateToWidth } from '../../../ui/figures/textWidth.ts';
 import type { Size } from '../../../ui/theme/sizes.ts';
+import { textWidth, truncateToWidth } from '../../../ui/theme/textWidth.ts';
 import { curveBetweenServers } from '../../../ui/views/stage/layout/curves.ts';
 import { badgeHeight, serverFigureBox, serverLabelBox } from '../../../ui/views/stage/layout/footprint.ts';
 import { labelSpace } from '../../../ui/views/stage/layout/labelSpace.ts';

@@ -6,8 +6,8 @@ import { USER_RULE_IDS, type UserRuleId } from '../../../model/raft/userRule.ts'
 import { serversOf } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
+import { session } from '../../app/pageSession.ts';
 import { allowCode } from '../../session/ownCode.ts';
-import { session } from '../../session/pageSession.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { isLogRule } from '../../../content/exercises/demos.ts';
 import type { Exercise } from '../../../content/exercises/exercises.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
-import { ComparedRuns } from '../../LazyScreens.tsx';
+import { ComparedRuns } from '../../lazy/LazyScreens.tsx';
 import { ErrorBoundary } from '../../widgets/ErrorBoundary.tsx';
 import { comparison, type PreviewVerdict, previewPaperRule, previewStore, stopPreview } from './preview.ts';
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
-import { useScrollToNewest } from '../../widgets/useScrollToNewest.ts';
+import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
 import type { ExerciseResult } from './work.ts';
 
 /** `children` are shown only after the tests have passed. */

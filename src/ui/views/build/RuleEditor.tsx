@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { paperRule } from '../../../content/exercises/exercises.ts';
 import { USER_RULES, type UserRuleId } from '../../../model/raft/userRule.ts';
 import { t } from '../../../translations/translate.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 
 const CodeEditor = lazyView(() => import('../../widgets/editor/CodeEditor.tsx'));
 

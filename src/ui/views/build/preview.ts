@@ -7,7 +7,7 @@ import { labScenario } from '../../../content/labs/labScenario.ts';
 import { findLab } from '../../../content/labs/labs.ts';
 import type { Tick } from '../../../model/base/ids.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
-import { backgroundEngine, mayAutoplay } from '../../session/pageSession.ts';
+import { backgroundEngine, mayAutoplay } from '../../app/pageSession.ts';
 import { createComparison } from '../../sideRuns/comparison.ts';
 
 /** Virtual ms per real ms. At this speed a run takes about ten seconds. */

@@ -6,10 +6,10 @@ import { scenarioSourceText } from '../../../scenario/sourceText.ts';
 import { t } from '../../../translations/translate.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { openChart } from '../../app/openChart.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { allowCodeOf } from '../../session/ownCode.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { useKeptState } from '../../widgets/useKeptState.ts';
 
 const CodeEditor = lazyView(() => import('../../widgets/editor/CodeEditor.tsx'));

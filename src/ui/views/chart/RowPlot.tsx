@@ -3,7 +3,7 @@ import { type MouseEvent, memo, useMemo, useState } from 'react';
 import type { Dot } from '../../../model/measure/measurement.ts';
 import type { RowStatistics } from '../../../model/measure/statistics.ts';
 import { t } from '../../../translations/translate.ts';
-import { useSize } from '../../widgets/useSize.ts';
+import { useSize } from '../../browser/useSize.ts';
 import { axisMarks, axisScale, type ChartAxis, dotNear, type PlacedDot, placeDots, valueText } from './chartLayout.ts';
 
 interface Props {

@@ -5,7 +5,7 @@ import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { andList, plural, sentences } from '../../../wording/text/richText.ts';
 import type { LeaderPeriod, TrackSegment } from '../../figures/leaderPeriods.ts';
-import { textWidth } from '../../figures/textWidth.ts';
+import { textWidth } from '../../theme/textWidth.ts';
 import { type ChartMeasure, measureLabel } from './chartInfo.ts';
 import { valueText } from './chartLayout.ts';
 

@@ -17,7 +17,7 @@ import { scriptProblemText } from '../../../wording/problems/scriptProblem.ts';
 import { type InvariantText, invariantName, invariantsForSetup } from '../../../wording/rules/invariants.ts';
 import { count, plural, secondsText, sentences, toPlainText } from '../../../wording/text/richText.ts';
 import { explainEvent } from '../../actions/inspect.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectIsRecording, selectWorld } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

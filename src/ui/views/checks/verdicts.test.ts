@@ -4,7 +4,7 @@ import { DEFAULT_JOB } from '../../../model/jobs/mapreduce.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
 import { INVARIANTS, invariantsForSetup } from '../../../wording/rules/invariants.ts';
-import { worldOf } from '../../sampleWorld.fixture.ts';
+import { worldOf } from '../../tests/sampleWorld.fixture.ts';
 import { checksSummary, invariantVerdicts } from './Checks.tsx';
 
 const alarm = (invariant: string, step: number): Violation =>

@@ -5,7 +5,7 @@ import { clerksOf, hasActiveWorkload, type World } from '../../../model/world.ts
 import { DEFAULT_WORKLOAD, SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { count } from '../../../wording/text/richText.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { rich } from '../../widgets/Rich.tsx';
 import { callStats } from './RequestTable.tsx';

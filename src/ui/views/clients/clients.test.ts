@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listOf } from '../../../model/base/list.ts';
 import { EMPTY_GHOST } from '../../../model/ghost.ts';
 import type { Operation } from '../../../model/kv/operation.ts';
-import { clerk, put, worldOf } from '../../sampleWorld.fixture.ts';
+import { clerk, put, worldOf } from '../../tests/sampleWorld.fixture.ts';
 import { callRows, callStats } from './RequestTable.tsx';
 import { DEFAULT_WORKLOAD_DRAFT, parseWorkloadDraft } from './WorkloadForm.tsx';
 

@@ -12,7 +12,7 @@ import { correctDecisionText } from '../../../wording/events/wrongDecision.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { secondsText, sentences, toPlainText } from '../../../wording/text/richText.ts';
 import { useAnnouncedContent } from '../../announcer/useAnnouncedContent.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { createComparison } from '../../sideRuns/comparison.ts';
 import { selectScenario, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';

@@ -12,7 +12,7 @@ import { worldCaption } from '../../../wording/captions/caption.ts';
 import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { describeEvent } from '../../../wording/events/sentence.ts';
 import { secondsText, sentences, toPlainText } from '../../../wording/text/richText.ts';
-import { LogBoard, PictureText, Stage, type View, ViewSlot } from '../../LazyViews.tsx';
+import { LogBoard, PictureText, Stage, type View, ViewSlot } from '../../lazy/LazyViews.tsx';
 import type { LessonLayout, LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { differenceFraction, type RunComparison } from '../../sideRuns/comparison.ts';
 import { selectShownTime, selectWorld } from '../../store/selectors.ts';

@@ -3,7 +3,7 @@ import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
-import { LessonMenu } from '../../LazyViews.tsx';
+import { LessonMenu } from '../../lazy/LazyViews.tsx';
 import { LazyMenu } from '../../widgets/LazyMenu.tsx';
 
 interface Props {

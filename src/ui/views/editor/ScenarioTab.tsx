@@ -3,13 +3,13 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { openDefaultRun } from '../../app/openDefaultRun.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { selectIsTextAhead } from '../../script/scriptText.ts';
 import { selectIsLoaded } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { writeScript } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
 
 const PlayScript = lazyView(() => import('./PlayScript.tsx'));
 

@@ -5,9 +5,11 @@ import { Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t, verbatim } from '../../../translations/translate.ts';
 import { translateScenario } from '../../../wording/scenario/translateScenario.ts';
+import { downloadFile } from '../../app/files/downloadFile.ts';
 import { openLessonEditor } from '../../app/openLessonEditor.ts';
 import { openAsDraft } from '../../app/replacedDraft.ts';
 import { openScenarioFile } from '../../app/scenarioFile.ts';
+import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { selectIsTextAhead, selectRunText } from '../../script/scriptText.ts';
 import { notify } from '../../session/notices.ts';
@@ -16,8 +18,6 @@ import { nextHistory } from '../../store/texts.ts';
 import { writeScript } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 import { copyText } from '../../widgets/copy.ts';
-import { downloadFile } from '../../widgets/downloadFile.ts';
-import { useFilePicker } from '../../widgets/useFilePicker.ts';
 
 interface Props {
   readonly text: string;

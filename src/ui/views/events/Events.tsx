@@ -12,12 +12,12 @@ import { correctDecisionText } from '../../../wording/events/wrongDecision.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { secondsText, spanText, type TextSpan } from '../../../wording/text/richText.ts';
 import { explainEvent } from '../../actions/inspect.ts';
+import { translateAttribute } from '../../browser/translateAttribute.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { selectEvents, selectIsResting, selectMarkedEvent, selectScenario } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { translateAttribute } from '../../widgets/translateAttribute.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { useUnspokenWhileBusy } from '../../widgets/useUnspokenWhileBusy.ts';
 import {
   EMPTY_EVENT_LIST,

@@ -8,7 +8,7 @@ import { indexCatalogues } from '../../../translations/catalogue.ts';
 import { withTranslation } from '../../../translations/translate.ts';
 import { describeEvent } from '../../../wording/events/sentence.ts';
 import { toPlainText } from '../../../wording/text/richText.ts';
-import { entry, envelope } from '../../sampleWorld.fixture.ts';
+import { entry, envelope } from '../../tests/sampleWorld.fixture.ts';
 import {
   EMPTY_EVENT_LIST,
   type EventList,

@@ -1,7 +1,7 @@
 // The page keeps only the latest events. For a list that reaches further back, the engine replays one block of steps at a time.
 import { useCallback, useMemo, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectBranch, selectBranches, selectOpeningStep } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { type EventBlock, type EventBlocks, eventsBefore, eventsFromOpening } from './earlierEvents.ts';

@@ -8,8 +8,8 @@ import type { LinearizabilityResult } from '../../../wire/protocol.ts';
 import { layoutHistory, linearizationPoints, visibleBars } from '../../figures/callLayout.ts';
 import { barText, callText } from '../../figures/callTexts.ts';
 import { barAfterKeyPress } from '../../figures/laneKeys.ts';
-import { entry, logOf, server, worldOf } from '../../sampleWorld.fixture.ts';
 import { applicableVerdict, shownVerdict } from '../../session/historyVerdict.ts';
+import { entry, logOf, server, worldOf } from '../../tests/sampleWorld.fixture.ts';
 import {
   findEntryOfOperation,
   linearizabilityText,

@@ -1,8 +1,8 @@
 // Scrolls the lanes of the history, and tracks which part of them is visible.
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { rootFontScale } from '../../browser/useSize.ts';
 import type { HistoryLayout } from '../../figures/callLayout.ts';
 import { barAfterKeyPress } from '../../figures/laneKeys.ts';
-import { rootFontScale } from '../../widgets/useSize.ts';
 
 /** How far beyond each edge bars are rendered, so that scrolling shows no gaps. */
 const OVERSCAN_PX = 400;

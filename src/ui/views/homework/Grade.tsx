@@ -6,9 +6,9 @@ import { assignmentTitle } from '../../../homework/assignment.ts';
 import type { HandInFile } from '../../../homework/classFiles.ts';
 import { gradesCsv } from '../../../homework/gradeTable.ts';
 import { t } from '../../../translations/translate.ts';
+import { downloadFile } from '../../app/files/downloadFile.ts';
 import { closeGrading, gradeAgainst, gradeDroppedFiles, gradingStore, removeGradedFile } from '../../app/grading.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import { downloadFile } from '../../widgets/downloadFile.ts';
 import { GradesView } from './GradesView.tsx';
 import './homework.css';
 

@@ -6,13 +6,13 @@ import { EXERCISES_LESSON, HAND_IN_LIMITS, type HandIn, handInText } from '../..
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
+import { downloadFile } from '../../app/files/downloadFile.ts';
 import { attemptAt, countDone } from '../../lessons/firstTries.ts';
 import { readExercises } from '../../store/exercises.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import { downloadFile } from '../../widgets/downloadFile.ts';
 import { useKeptState } from '../../widgets/useKeptState.ts';
 import './homework.css';
 

@@ -12,8 +12,8 @@ import {
   type TargetActionId,
   targetName,
 } from '../../actions/targets.ts';
+import { session } from '../../app/pageSession.ts';
 import { showMenu } from '../../menu/showMenu.ts';
-import { session } from '../../session/pageSession.ts';
 import { selectArea, selectHasCharacterKeys, selectIsRecording, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -17,7 +17,7 @@ import { droppedText } from '../../../wording/events/shards.ts';
 import { exactSizeText } from '../../../wording/text/amounts.ts';
 import { opOutcomeText } from '../../../wording/text/opResult.ts';
 import { sentences } from '../../../wording/text/richText.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { type AppliedState, appliedState } from '../../store/appliedState.ts';
 import { selectKeepsSessions } from '../../store/keepsSessions.ts';
 import { selectReplacedEntries } from '../../store/replacedEntries.ts';

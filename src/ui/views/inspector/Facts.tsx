@@ -4,8 +4,8 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
+import { translateAttribute } from '../../browser/translateAttribute.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { translateAttribute } from '../../widgets/translateAttribute.ts';
 
 /** Fields with short values, which are shown two per line. */
 const SHORT_FIELDS: readonly string[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'];

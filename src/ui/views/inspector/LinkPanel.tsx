@@ -6,7 +6,7 @@ import { t } from '../../../translations/translate.ts';
 import { msRangeText, percentText } from '../../../wording/text/amounts.ts';
 import { selectorForId } from '../../actions/action.ts';
 import type { TargetActionId } from '../../actions/targets.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { type Fact, FactList, fact, multiValueFact, PanelHeader } from './Facts.tsx';
 import { yesOrNo } from './phrases.ts';

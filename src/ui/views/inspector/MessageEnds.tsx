@@ -6,17 +6,17 @@ import { countStops } from '../../../model/scenario/director.ts';
 import { t } from '../../../translations/translate.ts';
 import type { MessageEnd } from '../../../wire/messageEnd.ts';
 import { secondsText } from '../../../wording/text/richText.ts';
+import { session } from '../../app/pageSession.ts';
+import { restFocusOn } from '../../browser/keepFocus.ts';
+import { matchesMedia, ONE_PANEL_QUERY } from '../../browser/useMedia.ts';
+import { pendingViews } from '../../lazy/lazyView.ts';
 import { notify } from '../../session/notices.ts';
-import { session } from '../../session/pageSession.ts';
 import { revealStep } from '../../session/revealStep.ts';
 import { selectHasProblem } from '../../store/problem.ts';
 import { selectHasPanels } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { chooseTab, setSelection } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { restFocusOn } from '../../widgets/keepFocus.ts';
-import { pendingViews } from '../../widgets/lazyView.ts';
-import { matchesMedia, ONE_PANEL_QUERY } from '../../widgets/useMedia.ts';
 
 /** A jump would pass the stops of a lesson, question or puzzle, and give their answers away. */
 const selectOffersEnds = (state: PageState): boolean =>

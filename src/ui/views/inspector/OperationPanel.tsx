@@ -19,7 +19,7 @@ import { opText, shardConfigText } from '../../../wording/text/op.ts';
 import { fullResultText } from '../../../wording/text/opResult.ts';
 import { joinWithCommas, secondsText } from '../../../wording/text/richText.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectShownTick } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';

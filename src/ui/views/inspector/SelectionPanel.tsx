@@ -1,10 +1,10 @@
 // Shows the details of the selected object, and offers to explain its state.
 import { nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { selectIsRecording, selectLacksServerState } from '../../store/selectors.ts';
 import type { Selection } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { EntryPanel } from './EntryPanel.tsx';
 import { PanelHeader } from './Facts.tsx';
 import { ClerkPanel, OperationPanel } from './OperationPanel.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
+import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../tests/sampleJob.fixture.ts';
 import { deadlinesOf } from './Countdowns.tsx';
 import type { Fact } from './Facts.tsx';
 import { coordinatorFacts, fileStoreFacts, jobOverviewFacts, workerPanelFacts } from './jobFacts.ts';

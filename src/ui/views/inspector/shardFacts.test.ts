@@ -8,8 +8,8 @@ import {
   OLD_OWNER_STATE,
   sampleGroupServers,
   storeWorld,
-} from '../../sampleStore.fixture.ts';
-import { clerk, entry, put } from '../../sampleWorld.fixture.ts';
+} from '../../tests/sampleStore.fixture.ts';
+import { clerk, entry, put } from '../../tests/sampleWorld.fixture.ts';
 import { deadlinesOf } from './Countdowns.tsx';
 import { replicasOfEntry } from './EntryPanel.tsx';
 import type { Fact } from './Facts.tsx';

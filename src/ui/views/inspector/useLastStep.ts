@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { Event } from '../../../model/event.ts';
 import type { World } from '../../../model/world.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectIsResting, selectPlaying } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 

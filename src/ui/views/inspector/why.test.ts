@@ -6,7 +6,7 @@ import { eventsOfStep } from '../../../model/stepEvents.ts';
 import { SAMPLE_EVENTS, wordSampleFinding } from '../../../wording/events/sampleEvents.fixture.ts';
 import { whyQuestion } from '../../../wording/events/whyQuestion.ts';
 import { MESSAGE_FIXTURES } from '../../../wording/text/sampleMessages.fixture.ts';
-import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../sampleWorld.fixture.ts';
+import { entry, envelope, HEARTBEAT, vote, worldOf } from '../../tests/sampleWorld.fixture.ts';
 import { eventToExplain } from './why.ts';
 
 beforeAll(wordSampleFinding);

@@ -8,7 +8,7 @@ import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
 import { count } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { groupLabsBySuite, passFailCountText, seedRateText, sumLabResults } from '../../sideRuns/labResults.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { rich } from '../../widgets/Rich.tsx';

@@ -8,8 +8,8 @@ import type { BugId } from '../../../model/scenario/setup.ts';
 import { t, verbatim } from '../../../translations/translate.ts';
 import { count } from '../../../wording/text/richText.ts';
 import { openArea } from '../../app/areas.ts';
+import { backgroundEngine, session } from '../../app/pageSession.ts';
 import { notify } from '../../session/notices.ts';
-import { backgroundEngine, session } from '../../session/pageSession.ts';
 import {
   addLabRun,
   emptyLabResult,

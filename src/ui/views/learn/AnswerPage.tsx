@@ -6,12 +6,12 @@ import { watchClipKeys } from '../../answers/clipKeys.ts';
 import { clipPlayer, clipStore, playbackStore } from '../../answers/clipPlayer.ts';
 import { useAnswer } from '../../answers/loadAnswer.ts';
 import { endOf } from '../../answers/schedule.ts';
-import { backgroundEngine } from '../../session/pageSession.ts';
+import { backgroundEngine } from '../../app/pageSession.ts';
+import { prefersReducedMotion } from '../../browser/useMedia.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { selectHover, selectOpenSheet } from '../../store/selectors.ts';
 import { hasEarlierHistoryEntry } from '../../store/storage.ts';
 import { pageStore, StoreContext, usePage } from '../../store/store.ts';
-import { prefersReducedMotion } from '../../widgets/useMedia.ts';
 import { AnswerScreen } from './AnswerScreen.tsx';
 
 export default function AnswerPage(): ReactNode {

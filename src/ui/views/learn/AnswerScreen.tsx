@@ -7,7 +7,7 @@ import { t } from '../../../translations/translate.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { AnswerLinks, AnswerText, BugNote } from '../../answers/AnswerParts.tsx';
-import { PictureText } from '../../LazyViews.tsx';
+import { PictureText } from '../../lazy/LazyViews.tsx';
 import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

@@ -8,6 +8,7 @@ import type { QuestionChoice } from '../../../model/scenario/scenario.ts';
 import { choiceText, scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { announce } from '../../announcer/announce.ts';
+import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
 import { answerQuestion } from '../../lessons/lessonControl.ts';
 import { isHintSkipped, selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -15,7 +16,6 @@ import { arrowSteps } from '../../lessons/sideArrows.ts';
 import { selectIsPresenting } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 import { ExplainedText } from '../../widgets/Explained.tsx';
-import { useScrollToNewest } from '../../widgets/useScrollToNewest.ts';
 import { moveFocusBy } from './arrowFocus.ts';
 
 interface ChoicesProps {

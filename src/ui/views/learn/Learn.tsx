@@ -2,7 +2,7 @@
 
 import type { MouseEvent } from 'react';
 import { t } from '../../../translations/translate.ts';
-import { Inspector, ViewSlot } from '../../LazyViews.tsx';
+import { Inspector, ViewSlot } from '../../lazy/LazyViews.tsx';
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { selectIsInPuzzle, selectSelection, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

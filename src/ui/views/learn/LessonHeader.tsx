@@ -4,7 +4,7 @@ import { countStops } from '../../../model/scenario/director.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
-import { LessonMenu, ScenarioMenu } from '../../LazyViews.tsx';
+import { LessonMenu, ScenarioMenu } from '../../lazy/LazyViews.tsx';
 import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { setPresenting } from '../../store/view.ts';

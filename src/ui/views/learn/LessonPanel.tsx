@@ -9,6 +9,11 @@ import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
+import { session } from '../../app/pageSession.ts';
+import { focusSource } from '../../browser/focusSource.ts';
+import { releaseFocus } from '../../browser/keepFocus.ts';
+import { useSize } from '../../browser/useSize.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { useTouchWording } from '../../lessons/deviceWords.ts';
 import { goalReachedDifferently } from '../../lessons/goalSolution.ts';
 import {
@@ -27,7 +32,6 @@ import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { selectIsGoalSolved } from '../../lessons/solvedGoal.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
-import { session } from '../../session/pageSession.ts';
 import {
   selectIsInPuzzle,
   selectLastLessonCommand,
@@ -37,11 +41,7 @@ import {
 } from '../../store/selectors.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
-import { focusSource } from '../../widgets/focusSource.ts';
-import { releaseFocus } from '../../widgets/keepFocus.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { hideClippedSentences, Sentences } from '../../widgets/Sentences.tsx';
-import { useSize } from '../../widgets/useSize.ts';
 import { GoalHints, QuestionChoices } from './Choices.tsx';
 import { LessonControls } from './LessonControls.tsx';
 import { LessonSentence } from './LessonSentence.tsx';

@@ -1,10 +1,10 @@
 // A lesson's pause button. It's there while the run plays, once it has paused the run, and while a move waits for its result.
 import { type ReactNode, useState } from 'react';
+import { session } from '../../app/pageSession.ts';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { goForward } from '../../lessons/lessonControl.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { selectAwaitsResult } from '../../lessons/solvedGoal.ts';
-import { session } from '../../session/pageSession.ts';
 import { selectPlaying } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { PauseButton } from './PauseButton.tsx';

@@ -12,7 +12,7 @@ import {
   Stage,
   ViewSlot,
   WordTable,
-} from '../../LazyViews.tsx';
+} from '../../lazy/LazyViews.tsx';
 import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasServers, type LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { ringGivesWay } from '../../lessons/smallScene.ts';

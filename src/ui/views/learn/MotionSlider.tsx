@@ -2,7 +2,7 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
-import { releaseFocus } from '../../widgets/keepFocus.ts';
+import { releaseFocus } from '../../browser/keepFocus.ts';
 import './slider.css';
 
 interface Props {

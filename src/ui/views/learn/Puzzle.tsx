@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import type { World } from '../../../model/world.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
-import { PictureText } from '../../LazyViews.tsx';
+import { PictureText } from '../../lazy/LazyViews.tsx';
 import { selectIsGraded } from '../../lessons/lessonHelp.ts';
 import { chooseRun, selectNextMove, selectShowsSolution, startPuzzleAgain } from '../../lessons/puzzleControl.ts';
 import { type PuzzleWin, pauseCorrectRun, reviewWin, winAt, winStore } from '../../lessons/puzzleWin.ts';

@@ -9,9 +9,9 @@ import { type Node, nodeOf, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { briefMessageText, MOVE_LABELS } from '../../../wording/puzzle/puzzleTexts.ts';
 import { opText } from '../../../wording/text/op.ts';
+import { focusSource } from '../../browser/focusSource.ts';
 import { makeMove } from '../../lessons/puzzleControl.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { focusSource } from '../../widgets/focusSource.ts';
 import { MessageList } from '../../widgets/MessageList.tsx';
 
 export function PuzzleMoves({ world, puzzle }: { readonly world: World; readonly puzzle: Puzzle }): ReactNode {

@@ -4,6 +4,7 @@ import { t } from '../../../translations/translate.ts';
 import { count } from '../../../wording/text/richText.ts';
 import { useAnnouncedContent } from '../../announcer/useAnnouncedContent.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
+import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
 import { restartLesson } from '../../lessons/lessonControl.ts';
 import { isLessonReplay } from '../../lessons/replay.ts';
 import { violationRewardOf } from '../../lessons/reward.ts';
@@ -12,7 +13,6 @@ import { usePage } from '../../store/store.ts';
 import { TextButton } from '../../widgets/Button.tsx';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
 import { rich } from '../../widgets/Rich.tsx';
-import { useScrollToNewest } from '../../widgets/useScrollToNewest.ts';
 import './ending.css';
 
 /** A longer list would push the button out of view. The replay has all moves. */

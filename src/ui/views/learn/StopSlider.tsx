@@ -1,8 +1,8 @@
 // The slider that drags the picture back and forth through the motion that led to a lesson's stop.
 import { useState } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { session } from '../../app/pageSession.ts';
 import { draggableSpan, rewindTo } from '../../lessons/rewind.ts';
-import { session } from '../../session/pageSession.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { MotionSlider } from './MotionSlider.tsx';
 

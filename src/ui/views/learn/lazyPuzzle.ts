@@ -1,5 +1,5 @@
 // The parts of the lesson's player that only a puzzle needs. They are one download.
-import { lazyView } from '../../widgets/lazyView.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 
 const load = (): Promise<typeof import('./Puzzle.tsx')> => import('./Puzzle.tsx');
 

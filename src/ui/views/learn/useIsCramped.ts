@@ -1,11 +1,11 @@
 // Says how little room a lesson has in the window.
 
 import { useStore } from 'zustand';
+import { useMedia } from '../../browser/useMedia.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { selectIsPresenting } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 import { HEIGHTS_REM, upToWidth, WIDTHS_REM } from '../../theme/sizes.ts';
-import { useMedia } from '../../widgets/useMedia.ts';
 
 /** The window is so small that the page scrolls (theme/frame.css). */
 export function useIsCramped(): boolean {

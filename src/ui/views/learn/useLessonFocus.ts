@@ -1,11 +1,11 @@
 // Leads the keyboard through a lesson: from a question to its choices, and from an answer or a reached goal to Continue.
 import { useEffect, useLayoutEffect } from 'react';
+import { focusSource, isUsingKeys } from '../../browser/focusSource.ts';
+import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
-import { focusSource, isUsingKeys } from '../../widgets/focusSource.ts';
-import { NO_CONTROL } from '../../widgets/keepFocus.ts';
 
 /** Where the focus is when a lesson opens: nowhere, or on the button that led to it. */
 const ENTRANCES = `${NO_CONTROL}, .area, .topbar-area, .lesson-list`;

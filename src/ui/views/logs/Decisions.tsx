@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import type { LogIndex, NodeId } from '../../../model/base/ids.ts';
 import { serversOf } from '../../../model/world.ts';
+import { useMedia } from '../../browser/useMedia.ts';
 import { DecisionFigure } from '../../figures/DecisionFigure.tsx';
 import type { Decision } from '../../figures/decision.ts';
 import { decisionShapes } from '../../figures/decisionShapes.ts';
@@ -18,7 +19,6 @@ import {
 } from '../../store/selectors.ts';
 import { selectIsStill } from '../../store/stillPicture.ts';
 import { type PageState, usePage } from '../../store/store.ts';
-import { useMedia } from '../../widgets/useMedia.ts';
 import { partBesideRing, shownDecision } from './visiblePart.ts';
 import './decisions.css';
 

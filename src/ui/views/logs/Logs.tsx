@@ -1,9 +1,9 @@
 // Play's logs: a row for each server, with its snapshot, entries and store. A sharded store has a row for each group.
 
 import { type ReactNode, useState } from 'react';
+import { useSize } from '../../browser/useSize.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { useThrottled } from '../../store/throttle.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
-import { useSize } from '../../widgets/useSize.ts';
 import { logGroups } from './logGroups.ts';
 import { drawnWorldSelector } from './table/drawnWorld.ts';
 import { LogTable } from './table/LogTable.tsx';

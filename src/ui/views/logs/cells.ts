@@ -15,7 +15,7 @@ import { fitOpText } from '../../../wording/text/fitOp.ts';
 import { membersChangeTexts, opText } from '../../../wording/text/op.ts';
 import { joinWithCommas } from '../../../wording/text/richText.ts';
 import type { EntryState } from '../../figures/EntryFigure.tsx';
-import { widthInLetters } from '../../figures/textWidth.ts';
+import { widthInLetters } from '../../theme/textWidth.ts';
 
 export const entryAt = ({ raft: { log } }: ServerNode, index: LogIndex): Entry | undefined =>
   at(log.entries, index - log.base - 1);

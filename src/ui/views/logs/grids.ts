@@ -2,7 +2,7 @@
 import type { LogIndex } from '../../../model/base/ids.ts';
 import type { ServerNode } from '../../../model/world.ts';
 import type { LogGrid, Span } from '../../figures/shapes.ts';
-import { textWidth } from '../../figures/textWidth.ts';
+import { textWidth } from '../../theme/textWidth.ts';
 import { lastIndexOf } from './axis/columns.ts';
 import { type AxisColumn, spanOf } from './axis/logAxis.ts';
 import {

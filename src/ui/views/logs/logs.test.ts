@@ -5,7 +5,7 @@ import { DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
 import { fitOpText } from '../../../wording/text/fitOp.ts';
 import { membersChangeTexts } from '../../../wording/text/op.ts';
 import { sampleKvOp } from '../../../wording/text/sampleMessages.fixture.ts';
-import { entry, logOf, put, server, worldOf } from '../../sampleWorld.fixture.ts';
+import { entry, logOf, put, server, worldOf } from '../../tests/sampleWorld.fixture.ts';
 import { indexesIn } from './axis/columns.ts';
 import { logChanges } from './axis/logChanges.ts';
 import { variableTexts } from './board/variableTexts.ts';

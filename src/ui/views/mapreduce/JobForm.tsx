@@ -5,13 +5,13 @@ import { JOB_LIMITS, JOB_NAMES, type JobName } from '../../../model/jobs/mapredu
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { JOB_TITLES } from '../../../wording/jobs/jobTitle.ts';
 import { exactSizeText, roundedSizeText } from '../../../wording/text/amounts.ts';
+import { session } from '../../app/pageSession.ts';
+import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { addJobInputText, jobDataFor } from '../../session/jobData.ts';
-import { session } from '../../session/pageSession.ts';
 import { openDialog, openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { SeedButton } from '../../widgets/SeedButton.tsx';
-import { useFilePicker } from '../../widgets/useFilePicker.ts';
 import { pastedText, readInputFiles } from './inputFiles.ts';
 import {
   DEFAULT_BOOK,

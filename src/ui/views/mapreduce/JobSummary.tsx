@@ -8,7 +8,7 @@ import { perLanguage, t } from '../../../translations/translate.ts';
 import { jobTitle } from '../../../wording/jobs/jobTitle.ts';
 import { durationText } from '../../../wording/text/amounts.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 

@@ -7,7 +7,7 @@ import { countText } from '../../../translations/formats.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { count, joinWithCommas } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import {
   defaultSortOrder,
   filterAndSortRows,

@@ -10,16 +10,16 @@ import { workerCardData, workerPhaseLabel } from '../../../wording/jobs/jobCards
 import { shortTaskLabel } from '../../../wording/jobs/taskLabel.ts';
 import { joinWithCommas } from '../../../wording/text/richText.ts';
 import { contextMenuFor, findAction } from '../../actions/targets.ts';
+import { session } from '../../app/pageSession.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { barAfterKeyPress } from '../../figures/laneKeys.ts';
 import { Ruler } from '../../figures/Ruler.tsx';
 import { rulerMarks, type TimeWindow, timeScale, wholeRunWindow } from '../../figures/timeWindow.ts';
-import { session } from '../../session/pageSession.ts';
 import { selectHeadTick, selectMilestones, selectSelection, selectStep } from '../../store/selectors.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { useAnimatedRef } from '../../store/useAnimatedRef.ts';
 import { setSelection } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import {
   type AttemptBar,
   attemptBars,

@@ -1,5 +1,5 @@
 // Decides how much of the text before a key is quoted, so that the key stays in sight.
-import { widthInLetters } from '../../figures/textWidth.ts';
+import { widthInLetters } from '../../theme/textWidth.ts';
 
 /** If the key's line doesn't fit, at most this many characters stay before the key. */
 const SHORT_LEAD_CHARS = 12;

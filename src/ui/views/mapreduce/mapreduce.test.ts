@@ -4,7 +4,7 @@ import { countJobFiles } from '../../../model/jobs/jobFileCounts.ts';
 import { jobTable } from '../../../model/jobs/jobTable.ts';
 import type { Milestone } from '../../../model/timeline.ts';
 import { jobTitle } from '../../../wording/jobs/jobTitle.ts';
-import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../sampleJob.fixture.ts';
+import { attempt, coordinator, file, jobWorld, running, store, task, worker } from '../../tests/sampleJob.fixture.ts';
 import { attemptBars, attemptSeekStep, attemptText, wastedAttemptsText, workerDowntimes } from './attemptBars.ts';
 import { defaultSortOrder, filterAndSortRows, nextSortOrder, outputRows, visibleRowRange } from './outputRows.ts';
 import { taskSummaries } from './tasks.ts';

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { countJobFiles } from '../../../model/jobs/jobFileCounts.ts';
 import type { KeyTrail } from '../../../model/jobs/keyTrail.ts';
 import type { World } from '../../../model/world.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { type FollowedKey, followedKeyIn } from './followedKey.ts';
 
 /** With an empty `key`, a frequent one is followed. Returns null until the first answer about this job. */

@@ -4,7 +4,7 @@ import { type Envelope, messageId } from '../../../model/network/message.ts';
 import { isLostAtCut, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectIsRecording } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { Button } from '../../widgets/Button.tsx';

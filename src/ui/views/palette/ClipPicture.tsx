@@ -4,7 +4,7 @@ import type { AnswerClip } from '../../../faq/answer.ts';
 import { BugNote } from '../../answers/AnswerParts.tsx';
 import { pictureOf } from '../../answers/picture.ts';
 import { scheduleOf, segmentAt } from '../../answers/schedule.ts';
-import { backgroundEngine } from '../../session/pageSession.ts';
+import { backgroundEngine } from '../../app/pageSession.ts';
 import { type Still, StillPicture } from './StillPicture.tsx';
 
 async function stillOf(clip: AnswerClip): Promise<Still | string> {

@@ -9,12 +9,12 @@ import { isPaletteShortcut, takeBufferedKeys, typedText } from '../../actions/pe
 import { standInOpener } from '../../actions/standInField.ts';
 import { useChangeAnnouncement } from '../../announcer/announce.ts';
 import { LiveRegion } from '../../announcer/LiveRegion.tsx';
+import { isComposing } from '../../browser/isComposing.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { isComposing } from '../../widgets/isComposing.ts';
 import { rich } from '../../widgets/Rich.tsx';
-import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { type ListId, listResults } from './lists.ts';
 import { paletteItems } from './paletteItems.ts';
 import { Preview, ResultList, runResult } from './ResultList.tsx';

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
-import { LogBoard, RunFigures, Stage } from '../../LazyViews.tsx';
+import { LogBoard, RunFigures, Stage } from '../../lazy/LazyViews.tsx';
 import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { createPageStore, type PageState, StoreContext } from '../../store/store.ts';
 import { ErrorBoundary } from '../../widgets/ErrorBoundary.tsx';

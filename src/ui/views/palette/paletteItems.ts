@@ -10,7 +10,7 @@ import { ACTION_GROUP_TITLES, actionsInArea, shortcutOf } from '../../actions/re
 import { contextMenuFor, type MenuTarget, targetName } from '../../actions/targets.ts';
 import { openArea } from '../../app/areas.ts';
 import { chooseLanguage } from '../../app/language.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { areaHasRun } from '../../store/areas.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';

@@ -2,11 +2,11 @@
 import { type ReactNode, useContext } from 'react';
 import type { ShownFigure } from '../../../model/scenario/shownPart.ts';
 import type { World } from '../../../model/world.ts';
+import { PrerenderContext } from '../../browser/prerender.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { type Box, clamp } from '../../figures/geometry.ts';
 import type { LessonSceneSpec } from '../../lessons/sceneSpec.ts';
 import { type PageState, usePage } from '../../store/store.ts';
-import { PrerenderContext } from '../../widgets/prerender.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { CallsFigure, callsHeight, callsWidth } from './CallsFigure.tsx';
 import { headingOf } from './describeFigures.ts';
 import { figureSource } from './figureSource.ts';

@@ -2,8 +2,8 @@
 // Lengths are in the figure's units, in which the smallest text is 12 high.
 import { t } from '../../../translations/translate.ts';
 import { type Box, bottomEdge, clamp, type Point } from '../../figures/geometry.ts';
-import { textWidth } from '../../figures/textWidth.ts';
 import type { Size } from '../../theme/sizes.ts';
+import { textWidth } from '../../theme/textWidth.ts';
 import { PLACE_NAMES, type RoleArrow } from './roleArrows.ts';
 import type { Place, RoleName } from './roleMoves.ts';
 

@@ -2,7 +2,7 @@
 import type { Term } from '../../../model/base/ids.ts';
 import { t } from '../../../translations/translate.ts';
 import { type LeaderPeriod, leaderPeriods, type TrackSegment } from '../../figures/leaderPeriods.ts';
-import { textWidth } from '../../figures/textWidth.ts';
+import { textWidth } from '../../theme/textWidth.ts';
 import type { FigureSource } from './figureSource.ts';
 
 /** The periods of one term, or a period without leader and election. */

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import type { Setup } from '../../../model/scenario/setup.ts';
 import { t } from '../../../translations/translate.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';

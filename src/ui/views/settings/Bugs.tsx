@@ -8,7 +8,7 @@ import { listSeparators } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import type { RealBugReport } from '../../../wording/bugs/bugReports.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { rich } from '../../widgets/Rich.tsx';

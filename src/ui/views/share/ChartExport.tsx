@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import type { ChartSheet } from '../../../model/drawing/sheet.ts';
 import { t } from '../../../translations/translate.ts';
-import { ChartSlide } from '../../LazyScreens.tsx';
+import { ChartSlide } from '../../lazy/LazyScreens.tsx';
 import { chartRuns } from '../../sideRuns/chartRuns.ts';
 import { chartCsv } from './chartCsv.ts';
 import { slidePng, slideSvg } from './picture.ts';

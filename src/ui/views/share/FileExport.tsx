@@ -3,7 +3,7 @@ import { encodeLink, type Link } from '../../../links/link.ts';
 import { groupIds, processesOf } from '../../../model/scenario/processes.ts';
 import { currentLanguage, later, t, type Untranslated } from '../../../translations/translate.ts';
 import type { ExportFormat } from '../../../wire/protocol.ts';
-import { backgroundEngine } from '../../session/pageSession.ts';
+import { backgroundEngine } from '../../app/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
 import { SaveRow, useFileSaver } from './Saving.tsx';

@@ -4,12 +4,12 @@ import { type ReactNode, useId, useRef, useState } from 'react';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
+import { session } from '../../app/pageSession.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
-import { session } from '../../session/pageSession.ts';
+import { isComposing } from '../../browser/isComposing.ts';
 import { selectAnnotations } from '../../store/selectors.ts';
 import { isNote, type Note, notesAtMoment } from '../../store/shared.ts';
 import { pageStore, usePage } from '../../store/store.ts';
-import { isComposing } from '../../widgets/isComposing.ts';
 import { CopyLink } from './CopyLink.tsx';
 import { NotesInLink } from './LinkContents.tsx';
 

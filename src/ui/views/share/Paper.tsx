@@ -3,9 +3,9 @@
 import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { t } from '../../../translations/translate.ts';
+import { fetchJobData } from '../../app/pageSession.ts';
 import { printedStops } from '../../lessons/printedStops.ts';
 import { lessonScenes } from '../../lessons/scene.ts';
-import { fetchJobData } from '../../session/pageSession.ts';
 import { createSession } from '../../session/session.ts';
 import { createPageStore, type PageState, pageStore, StoreContext } from '../../store/store.ts';
 import { createEngineConnection } from '../../workers/remote.ts';

@@ -3,8 +3,8 @@ import { type ReactNode, useCallback, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { exactSizeText } from '../../../wording/text/amounts.ts';
 import { announce, useAnnouncement } from '../../announcer/announce.ts';
+import { downloadFile } from '../../app/files/downloadFile.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { downloadFile } from '../../widgets/downloadFile.ts';
 
 interface FileSaver {
   readonly status: string;

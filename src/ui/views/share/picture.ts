@@ -1,7 +1,7 @@
 // Turns a slide into a standalone SVG or PNG image, with its styles and fonts embedded.
 
 import { currentLanguage } from '../../../translations/translate.ts';
-import { pendingViews } from '../../widgets/lazyView.ts';
+import { pendingViews } from '../../lazy/lazyView.ts';
 import { elementToSvg } from './elementToSvg.ts';
 import { pngWithText, slideText, svgText } from './textAlternative.ts';
 

@@ -1,11 +1,11 @@
 // The canvas of the space-time diagram. A worker paints it, because a thousand arrows take half of a frame's time.
 import { useLayoutEffect, useRef } from 'react';
+import { useMedia } from '../../browser/useMedia.ts';
+import { rootFontScale } from '../../browser/useSize.ts';
 import { type AppearanceIds, createAppearanceIds } from '../../figures/appearanceIds.ts';
 import { resolveColors } from '../../figures/resolveColors.ts';
 import { selectSelection, selectTheme } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
-import { useMedia } from '../../widgets/useMedia.ts';
-import { rootFontScale } from '../../widgets/useSize.ts';
 import type { Diagram } from './layout.ts';
 import { buildPaintData, type PainterMessage } from './painting.ts';
 import { type DiagramItem, isItemSelected } from './pick.ts';

@@ -5,7 +5,7 @@ import type { Event } from '../../../model/event.ts';
 import type { Envelope } from '../../../model/network/message.ts';
 import { violationOf } from '../../../model/violation.fixture.ts';
 import type { ProcessStateChange, RunSegment } from '../../../wire/segment.ts';
-import { vote } from '../../sampleWorld.fixture.ts';
+import { vote } from '../../tests/sampleWorld.fixture.ts';
 import { diagramSize, initialSpanMs } from './diagramSize.ts';
 import { type DiagramViewport, layoutDiagram } from './layout.ts';
 import { flagLabels, markText } from './marks.ts';

@@ -8,8 +8,8 @@ import { t } from '../../../translations/translate.ts';
 import { scriptProblemText } from '../../../wording/problems/scriptProblem.ts';
 import { commandEventText } from '../../../wording/scenario/commandText.ts';
 import { opText } from '../../../wording/text/op.ts';
-import { textWidth, truncateToWidth } from '../../figures/textWidth.ts';
 import { firstIndexFrom, type TimeWindow, timeScale } from '../../figures/timeWindow.ts';
+import { textWidth, truncateToWidth } from '../../theme/textWidth.ts';
 
 /** The symbols before `command` are drawn on one lane, and the others across all lanes. */
 export const EVENT_SYMBOLS = [

@@ -3,8 +3,8 @@
 import type { MessageAppearance } from '../../figures/messageAppearance.ts';
 import { messageColors } from '../../figures/messageShape.ts';
 import { type CanvasStyles, paintMessage } from '../../figures/paintMessage.ts';
-import { FONTS } from '../../figures/textWidth.ts';
 import { termColor, termContrastColor } from '../../theme/termColor.ts';
+import { FONTS } from '../../theme/textWidth.ts';
 import {
   ARROW_END,
   type CanvasGeometry,

@@ -1,7 +1,7 @@
 // What the thread that paints the diagram is told, in numbers.
 import { describe, expect, it } from 'vitest';
 import { createAppearanceIds } from '../../figures/appearanceIds.ts';
-import { vote } from '../../sampleWorld.fixture.ts';
+import { vote } from '../../tests/sampleWorld.fixture.ts';
 import type { Diagram, MessageArrow } from './layout.ts';
 import type { EventMark, EventSymbol } from './marks.ts';
 import {

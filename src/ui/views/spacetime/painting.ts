@@ -5,7 +5,7 @@ import type { Term } from '../../../model/base/ids.ts';
 import type { AppearanceIds } from '../../figures/appearanceIds.ts';
 import { type MessageAppearance, messageAppearance, messageLabel } from '../../figures/messageAppearance.ts';
 import type { PainterColors } from '../../figures/resolveColors.ts';
-import { hasCjkCharacters, textWidth } from '../../figures/textWidth.ts';
+import { hasCjkCharacters, textWidth } from '../../theme/textWidth.ts';
 import type { Diagram, IsolationBand, LaneSegment, MessageArrow } from './layout.ts';
 import { type EventMark, type EventSymbol, markText } from './marks.ts';
 import type { DiagramItem } from './pick.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../model/event.ts';
 import type { Envelope } from '../../../model/network/message.ts';
 import { type ProcessStateChange, type RunSegment, SEGMENT_BLOCK_STEPS } from '../../../wire/segment.ts';
-import { HEARTBEAT } from '../../sampleWorld.fixture.ts';
+import { HEARTBEAT } from '../../tests/sampleWorld.fixture.ts';
 import { addSegment, type DiagramHistory, flightsBetween, trimHistory } from './traffic.ts';
 
 /** A message is sent at every tenth step, a step is a ms, and one takes 25 ms: that of 50 is lost, that of 60 held and read at 95. */

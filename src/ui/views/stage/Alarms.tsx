@@ -10,13 +10,13 @@ import { t } from '../../../translations/translate.ts';
 import { violationText } from '../../../wording/breaches/violation.ts';
 import { invariantName } from '../../../wording/rules/invariants.ts';
 import { inspectSelection } from '../../actions/inspect.ts';
+import { session } from '../../app/pageSession.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { selectIllegalVerdict } from '../../session/historyVerdict.ts';
-import { session } from '../../session/pageSession.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
-import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { replacedRules } from './servers/serverTexts.ts';
 
 // Loaded only when a run has a bug or a user's rule.

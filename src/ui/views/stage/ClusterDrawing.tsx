@@ -17,6 +17,7 @@ import { messageAppearance } from '../../figures/messageAppearance.ts';
 import { possibleKeysInStop, selectedKeys, shownKey } from '../../figures/shownKey.ts';
 import { isStaleRead } from '../../figures/staleRead.ts';
 import { TailGradients } from '../../figures/TailGradients.tsx';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { arrowSteps } from '../../lessons/sideArrows.ts';
 import { selectCheckedKey } from '../../store/checkedKey.ts';
 import { selectIsWorkloadPlaying } from '../../store/freePlay.ts';
@@ -30,7 +31,6 @@ import {
 } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { groupBorderColor } from '../../theme/groupColor.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { ARROW_KEY_GROUP } from './arrowKeyGroup.ts';
 import { ClerkCard, lastOperations, shardNeedOf } from './clients/ClerkCard.tsx';
 import { looksLikeAnswer } from './clients/earlierRead.ts';

@@ -5,7 +5,7 @@ import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
 import { count } from '../../../wording/text/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { COMPARE_ACTION } from '../../actions/pageActions.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { TextButton } from '../../widgets/Button.tsx';

@@ -1,13 +1,13 @@
 // The stage, the area where the cluster is drawn. In Play, it's a grid that also has the caption and the request line.
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { clamp } from '../../figures/geometry.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { selectProblemNodes } from '../../store/problem.ts';
 import { selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import type { Size } from '../../theme/sizes.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { ClusterDrawing, type ClusterDrawingProps } from './ClusterDrawing.tsx';
 import { StageGrid } from './StageGrid.tsx';
 import './stage.css';

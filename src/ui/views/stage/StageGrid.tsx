@@ -2,11 +2,11 @@
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { hasRequestLine } from '../../actions/plainEntry.ts';
-import { textWidth } from '../../figures/textWidth.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { selectAnnotations, selectArea, selectIsRecording } from '../../store/selectors.ts';
 import { isNote, selectShared } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
-import { lazyView } from '../../widgets/lazyView.ts';
+import { textWidth } from '../../theme/textWidth.ts';
 import { StageNotesContext } from '../../widgets/StageNotes.tsx';
 import { TourButtons, useIsTourOnStage, useNotes } from '../../widgets/story/Notes.tsx';
 import './stageGrid.css';

@@ -6,7 +6,7 @@ import type { PendingOp, Reconfiguration } from '../../../model/world.ts';
 import { splitSentences } from '../../../translations/spacing.ts';
 import { fitCallText } from '../../../wording/text/fitOp.ts';
 import { serverShapeOf } from '../../figures/ServerFigure.tsx';
-import { clerk, envelope, logOf, put, server } from '../../sampleWorld.fixture.ts';
+import { clerk, envelope, logOf, put, server } from '../../tests/sampleWorld.fixture.ts';
 import { clerkCardContent, clerkCardTextLayout, lastOperations, STATUS_FONT_SIZE } from './clients/ClerkCard.tsx';
 import { joinToFit } from './layout/joinToFit.ts';
 import { CLERK_CARD_SIZE, SMALL_CLERK_CARD_SIZE } from './layout/layoutCards.ts';

@@ -6,10 +6,10 @@ import { t } from '../../../translations/translate.ts';
 import type { CaptionText } from '../../../wording/captions/captionText.ts';
 import { scriptCaption } from '../../../wording/captions/scriptCaption.ts';
 import { type StageCaption, stageCaption } from '../../../wording/captions/stageCaption.ts';
-import { widthInLetters } from '../../figures/textWidth.ts';
 import { selectLacksServerState, selectMilestones, selectPlaying, selectShownTick } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
+import { widthInLetters } from '../../theme/textWidth.ts';
 
 /** The caption for a recording that has no server state, only printed lines or test actions. */
 const noState = (): CaptionText => ({

@@ -8,7 +8,7 @@ import { BREAKPOINTS_ACTION } from '../../actions/breakpointActions.ts';
 import { enabledKeys } from '../../actions/characterKeys.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { JUMP_TO_START_ACTION, NEXT_KEY_EVENT_ACTION } from '../../actions/timeActions.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { PLAYBACK_SPEEDS, speedText } from '../../session/speed.ts';
 import { selectSpeed } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';

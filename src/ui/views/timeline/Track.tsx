@@ -3,9 +3,10 @@
 import { type PointerEvent as ReactPointerEvent, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../translations/translate.ts';
+import { session } from '../../app/pageSession.ts';
+import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { rulerMarks, timeScale } from '../../figures/timeWindow.ts';
-import { session } from '../../session/pageSession.ts';
 import { outlineStore } from '../../store/outline.ts';
 import {
   selectBranch,
@@ -19,7 +20,6 @@ import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { usePanZoom } from '../../widgets/usePanZoom.ts';
-import { rootFontScale, useSize } from '../../widgets/useSize.ts';
 import { branchNear, branchText, layoutBranches, type OtherBranch, otherBranches } from './branches.ts';
 import {
   layoutTrackMarks,

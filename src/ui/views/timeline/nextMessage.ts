@@ -3,7 +3,7 @@ import type { Envelope, Message } from '../../../model/network/message.ts';
 import { t } from '../../../translations/translate.ts';
 import { messageText } from '../../../wording/text/message.ts';
 import { taskLabel } from '../../figures/names.ts';
-import { widthInLetters } from '../../figures/textWidth.ts';
+import { widthInLetters } from '../../theme/textWidth.ts';
 
 /** The number of Latin letters that fit in the "next" line. */
 export const MAX_NEXT_EVENT_LETTERS = 28;

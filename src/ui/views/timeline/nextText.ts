@@ -9,7 +9,7 @@ import { describeEvent } from '../../../wording/events/sentence.ts';
 import { commandEventText } from '../../../wording/scenario/commandText.ts';
 import { toPlainText } from '../../../wording/text/richText.ts';
 import { splitOutsideValues } from '../../../wording/text/valueSentences.ts';
-import { widthInLetters } from '../../figures/textWidth.ts';
+import { widthInLetters } from '../../theme/textWidth.ts';
 import {
   MAX_NEXT_EVENT_LETTERS,
   messageArrivesText,

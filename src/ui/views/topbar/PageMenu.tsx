@@ -13,12 +13,12 @@ import {
   WRITE_LESSON_ACTION,
 } from '../../actions/pageActions.ts';
 import { REDO_ACTION, UNDO_ACTION } from '../../actions/timeActions.ts';
-import { prepareChart } from '../../lazyChart.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
+import { prepareChart } from '../../lazy/lazyChart.ts';
 import { selectArea, selectHasPanels, selectIsSheetOpen, selectTab } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { openTab } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
-import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 import { ActionItem } from './ActionItem.tsx';
 
 /** Where panes.css hides a pane's own button that makes it large. */

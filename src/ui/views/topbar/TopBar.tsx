@@ -8,7 +8,8 @@ import { PALETTE_ACTION, SHARE_ACTION } from '../../actions/pageActions.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { UNDO_ACTION } from '../../actions/timeActions.ts';
 import { openArea } from '../../app/areas.ts';
-import { ScenarioMenu } from '../../LazyViews.tsx';
+import { ScenarioMenu } from '../../lazy/LazyViews.tsx';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { type AreaId, listedArea, PAGE_AREAS } from '../../store/areas.ts';
 import {
   selectArea,
@@ -20,7 +21,6 @@ import {
 } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { LazyMenu } from '../../widgets/LazyMenu.tsx';
-import { lazyView } from '../../widgets/lazyView.ts';
 import { SkipButtons } from './SkipButtons.tsx';
 import './topbar.css';
 

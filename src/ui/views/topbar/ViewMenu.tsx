@@ -2,12 +2,12 @@
 import { MenuButton, MenuItem, MenuItemRadio, MenuProvider, MenuSeparator } from '@ariakit/react';
 import { type ReactNode, useRef } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import { selectEnlargedPanel, selectIsStepOpen } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useTabs } from '../../store/useTabs.ts';
 import { chooseTab, enlargePanel, setStepOpen } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
-import { ONE_PANEL_QUERY, useMedia } from '../../widgets/useMedia.ts';
 
 /** Starts open, because the menu is loaded lazily on the first click. `children` is the button's content. */
 export default function ViewMenu(props: { readonly className: string; readonly children: ReactNode }) {

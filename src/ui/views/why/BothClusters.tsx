@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Event } from '../../../model/event.ts';
 import type { OtherFuture } from '../../../wire/why.ts';
-import { ComparedRuns } from '../../LazyScreens.tsx';
+import { ComparedRuns } from '../../lazy/LazyScreens.tsx';
 import { createComparison } from '../../sideRuns/comparison.ts';
 import { withUserCommands } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';

@@ -10,6 +10,7 @@ import { count, sentences } from '../../../wording/text/richText.ts';
 import { linkToPlayRun } from '../../app/playRun.ts';
 import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
 import { storageFailedText } from '../../app/unsavedWork.ts';
+import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/lessonDraft.ts';
 import {
   deleteQuestion,
@@ -25,7 +26,6 @@ import { openDialog } from '../../store/view.ts';
 import { readSavedWork } from '../../store/workFile.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
-import { useFilePicker } from '../../widgets/useFilePicker.ts';
 import { describeRun } from './describeRun.ts';
 import { draftTitle } from './draftTitle.ts';
 import './work.css';

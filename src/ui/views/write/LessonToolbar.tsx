@@ -6,14 +6,14 @@ import { useStore } from 'zustand';
 import { lessonSnippets, lessonTemplate } from '../../../content/lessons/template.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { later, t } from '../../../translations/translate.ts';
+import { downloadFile } from '../../app/files/downloadFile.ts';
 import { readScenarioFile } from '../../app/scenarioFile.ts';
+import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { lessonOfNotes } from '../../lessons/lessonOfRun.ts';
 import { flattenPlayedRun, type OwnRun, runBeforeEditor } from '../../lessons/ownRun.ts';
 import { replaceLessonDraft, saveLessonDraft } from '../../store/lessonDraft.ts';
 import { Button } from '../../widgets/Button.tsx';
-import { downloadFile } from '../../widgets/downloadFile.ts';
 import type { CodeEditorHandle } from '../../widgets/editor/CodeEditor.tsx';
-import { useFilePicker } from '../../widgets/useFilePicker.ts';
 import { appendLessonPart } from './lessonText.ts';
 
 const KEPT = later`Your earlier text is in the menu, under “Save or load your work”.`;

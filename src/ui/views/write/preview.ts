@@ -2,9 +2,9 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { withoutLinesByHand } from '../../../model/scenario/byHand.ts';
+import { backgroundEngine, session } from '../../app/pageSession.ts';
 import { type Checker, createChecker, type ScriptCheck, TYPING_PAUSE_MS } from '../../script/checker.ts';
 import { allowCodeOf, isCodeAllowed } from '../../session/ownCode.ts';
-import { backgroundEngine, session } from '../../session/pageSession.ts';
 import { previewTargetAt } from './lessonText.ts';
 import { showPreview } from './showPreview.ts';
 

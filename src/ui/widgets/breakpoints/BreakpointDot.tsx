@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { NodeId } from '../../../model/base/ids.ts';
 import { t } from '../../../translations/translate.ts';
-import { changeBreakpoint, toggleBreakpoint } from '../../store/breakpoints.ts';
+import { changeBreakpoint, toggleBreakpoint } from '../../actions/breakpoints.ts';
 import { usePage } from '../../store/store.ts';
 import './breakpoints.css';
 

@@ -7,15 +7,15 @@ import { t } from '../../../translations/translate.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { NEXT_BREAKPOINT_ACTION, PREVIOUS_BREAKPOINT_ACTION } from '../../actions/breakpointActions.ts';
-import { session } from '../../session/pageSession.ts';
+import { addBreakpoint, removeBreakpoint, switchBreakpoint } from '../../actions/breakpoints.ts';
+import { session } from '../../app/pageSession.ts';
+import { releaseFocus } from '../../browser/keepFocus.ts';
 import { parseBreakpoint } from '../../session/parsedBreakpoints.ts';
-import { addBreakpoint, removeBreakpoint, switchBreakpoint } from '../../store/breakpoints.ts';
 import { selectBreakpoints, selectScenario, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { Button } from '../Button.tsx';
 import { ConditionExamples, ConditionField, selectErrorRange } from '../condition/ConditionField.tsx';
 import { breakpointExamplesFor } from '../condition/examples.ts';
-import { releaseFocus } from '../keepFocus.ts';
 import { useKeptState } from '../useKeptState.ts';
 import './breakpoints.css';
 

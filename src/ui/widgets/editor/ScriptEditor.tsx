@@ -5,11 +5,11 @@ import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, us
 import { t } from '../../../translations/translate.ts';
 import type { LineVisit } from '../../../wire/lines.ts';
 import { essentialReference, scenarioReference } from '../../../wording/scenario/reference.ts';
+import { matchesMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import { type LineNote, lineMarks, lineNotes, TONE_SIGNS, type Verdict, verdictOf } from '../../script/marks.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { Button } from '../Button.tsx';
-import { matchesMedia } from '../useMedia.ts';
 import CodeEditor, { type CodeEditorHandle, type HistoryText } from './CodeEditor.tsx';
 import { lineResults, setMarks, setNotes } from './lineResults.ts';
 import { useScriptAnnouncements } from './useScriptAnnouncements.ts';

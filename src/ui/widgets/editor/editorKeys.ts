@@ -3,8 +3,8 @@ import { acceptCompletion, closeCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { type Extension, Prec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
-import { isFocusedByTab } from '../focusSource.ts';
-import { releaseFocus } from '../keepFocus.ts';
+import { isFocusedByTab } from '../../browser/focusSource.ts';
+import { releaseFocus } from '../../browser/keepFocus.ts';
 
 /** Somebody who only tabs through the page passes the editor. CodeMirror ends a mode that has a duration at the first other key. */
 const passingThrough = EditorView.domEventObservers({

@@ -10,7 +10,7 @@ import { FIGURE2_SECTIONS, FIGURE2_STATE } from '../../../wording/rules/figure2.
 import { secondsText } from '../../../wording/text/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { EDIT_RULE_ACTION } from '../../actions/pageActions.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { selectArea, selectEvents } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';

@@ -2,8 +2,8 @@
 
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { EntryKind } from '../../../faq/entry.ts';
-import { isComposing } from '../isComposing.ts';
-import { matchesMedia } from '../useMedia.ts';
+import { isComposing } from '../../browser/isComposing.ts';
+import { matchesMedia } from '../../browser/useMedia.ts';
 import { createListFilter, type ListEntry } from './listFilter.ts';
 import './searchList.css';
 

@@ -1,11 +1,11 @@
 // The notes of the moment shown. They are a user's words, so they are quoted, and stay plain text.
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import { notesAtMoment } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { upToWidth } from '../../theme/sizes.ts';
-import { lazyView } from '../lazyView.ts';
-import { ONE_PANEL_QUERY, useMedia } from '../useMedia.ts';
 import './notes.css';
 
 export const TourButtons = lazyView(() => import('./TourButtons.tsx'));

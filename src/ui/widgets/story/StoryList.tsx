@@ -9,7 +9,7 @@ import { actionsBlock, type StoryBlock, type StorySource } from '../../../wordin
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { currentSection, earlierSections, type Headings, NO_HEADINGS } from '../../../wording/story/headings.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
-import { restFocusOn } from '../keepFocus.ts';
+import { restFocusOn } from '../../browser/keepFocus.ts';
 import { BlockView, type RowControls } from './BlockView.tsx';
 import { moveBetweenRows } from './rowKeys.ts';
 import { useFollowedEnd } from './useFollowedEnd.ts';

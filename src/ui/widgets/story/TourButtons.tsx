@@ -3,7 +3,7 @@ import { MapPin, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { compareMoments } from '../../../model/scenario/moment.ts';
 import { t } from '../../../translations/translate.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { showMoment, shownMoment, watchShared } from '../../session/tour.ts';
 import type { SharedMoment } from '../../store/sharedMoment.ts';
 import { usePage } from '../../store/store.ts';

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StepIndex } from '../../../model/base/ids.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
 import { leaveWhy } from '../../actions/inspect.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { currentCursor } from '../../session/requests.ts';
 import { showMoment } from '../../session/tour.ts';
 import { type PageState, pageStore } from '../../store/store.ts';

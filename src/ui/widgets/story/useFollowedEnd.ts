@@ -1,7 +1,7 @@
 // Keeps the current action of a scrolling story in sight, unless the reader has scrolled away from it.
 
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
-import { scrollHintHeight } from '../moreBelow.ts';
+import { scrollHintHeight } from '../../browser/moreBelow.ts';
 
 interface FollowedEnd {
   readonly list: RefObject<HTMLElement | null>;

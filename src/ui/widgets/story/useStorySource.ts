@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { compareMoments, type PlacedNote } from '../../../model/scenario/moment.ts';
 import { type BugTitle, loadBugTitles } from '../../../wording/bugs/loadBugTitles.ts';
 import type { StorySource } from '../../../wording/story/blocks.ts';
-import { session } from '../../session/pageSession.ts';
+import { session } from '../../app/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
 import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';
 import { createIsFromSender, isNote, selectShared } from '../../store/shared.ts';

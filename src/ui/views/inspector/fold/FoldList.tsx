@@ -14,14 +14,14 @@ import type { World } from '../../../../model/world.ts';
 import { later, t, type Untranslated } from '../../../../translations/translate.ts';
 import { fitOpText } from '../../../../wording/text/fitOp.ts';
 import { joinWithCommas } from '../../../../wording/text/richText.ts';
+import { useMedia } from '../../../browser/useMedia.ts';
+import { rootFontScale, useSize } from '../../../browser/useSize.ts';
 import { EntryFigure, type EntryState } from '../../../figures/EntryFigure.tsx';
 import { clamp } from '../../../figures/geometry.ts';
 import { appliedState } from '../../../store/appliedState.ts';
 import { selectKeepsSessions } from '../../../store/keepsSessions.ts';
 import { selectReplacedEntries } from '../../../store/replacedEntries.ts';
 import { usePage } from '../../../store/store.ts';
-import { useMedia } from '../../../widgets/useMedia.ts';
-import { rootFontScale, useSize } from '../../../widgets/useSize.ts';
 import type { FoldRow, FoldRows } from './foldRows.ts';
 
 export interface ListPlace {

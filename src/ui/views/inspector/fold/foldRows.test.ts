@@ -3,9 +3,9 @@ import { LONG } from '../../../../../scripts/suites.ts';
 import { runTrial } from '../../../../engine/trials/trial.ts';
 import { listOf, toArray } from '../../../../model/base/list.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
-import { decodeSelection, encodeSelection } from '../../../app/linkSelection.ts';
-import { entry, logOf, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { read } from '../../../session/page.fixture.ts';
+import { decodeSelection, encodeSelection } from '../../../store/linkSelection.ts';
+import { entry, logOf, put, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { foldRows } from './foldRows.ts';
 
 /** Returns the number of indexes at which it has seen different entries. */

@@ -6,7 +6,7 @@ import { t } from '../../../../translations/translate.ts';
 import { selectorForId } from '../../../actions/action.ts';
 import { adminClientId } from '../../../actions/groupActions.ts';
 import { contextMenuFor, type MenuTarget } from '../../../actions/targets.ts';
-import { session } from '../../../session/pageSession.ts';
+import { session } from '../../../app/pageSession.ts';
 import { Button } from '../../../widgets/Button.tsx';
 
 export function ControllerRequests({

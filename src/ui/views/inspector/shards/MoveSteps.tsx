@@ -8,11 +8,11 @@ import { NO_OWNER } from '../../../../model/kv/shard.ts';
 import type { World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { tellHandover } from '../../../../wording/shards/handoverText.ts';
-import { session } from '../../../session/pageSession.ts';
+import { session } from '../../../app/pageSession.ts';
+import { useMedia } from '../../../browser/useMedia.ts';
 import { usePage } from '../../../store/store.ts';
 import { upToWidth } from '../../../theme/sizes.ts';
 import { Button } from '../../../widgets/Button.tsx';
-import { useMedia } from '../../../widgets/useMedia.ts';
 import { PanelSection } from '../Facts.tsx';
 import '../../../figures/stepNumber.css';
 

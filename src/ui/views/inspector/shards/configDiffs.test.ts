@@ -4,7 +4,7 @@ import { listOf } from '../../../../model/base/list.ts';
 import type { ShardConfig } from '../../../../model/kv/shardConfig.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
 import type { ClerkNode, World } from '../../../../model/world.ts';
-import { clerk, entry, server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { clerk, entry, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { configDiffs, shardConfigHistory } from './configDiffs.ts';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 2, groups: 2, servers: 1, controllers: 1, handover: 'clerk' as const };

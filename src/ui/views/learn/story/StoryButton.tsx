@@ -1,8 +1,8 @@
 // Opens a lesson's story in place of its text, on a screen that has no room for both.
 import { ListOrdered, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { session } from '../../../app/pageSession.ts';
 import { endRewind } from '../../../lessons/rewind.ts';
-import { session } from '../../../session/pageSession.ts';
 import { usePage } from '../../../store/store.ts';
 import { Button } from '../../../widgets/Button.tsx';
 import { selectHasOnlyActions, storyTitle } from '../../../widgets/story/storyAtStop.ts';

@@ -4,7 +4,7 @@ import { propertySuites } from '../../../../../scripts/suites.ts';
 import { append, listOf } from '../../../../model/base/list.ts';
 import type { Entry } from '../../../../model/raft/raft.ts';
 import type { ServerNode } from '../../../../model/world.ts';
-import { entry, logOf, put, server } from '../../../sampleWorld.fixture.ts';
+import { entry, logOf, put, server } from '../../../tests/sampleWorld.fixture.ts';
 import { entryAt, logCells } from '../cells.ts';
 import { type ColumnRequest, chooseColumns } from './chooseColumns.ts';
 import { type Column, columnAt, indexesIn, isSingle, totalWidth } from './columns.ts';

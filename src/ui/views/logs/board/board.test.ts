@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { logOf, server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { logOf, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { type LogShape, logShape } from '../axis/logShape.ts';
 import { firstConflict, indexesByImportance, replicaCountText, sortByPartitionSide } from './boardFacts.ts';
 import { layoutBoard } from './layoutBoard.ts';

@@ -1,8 +1,8 @@
 // Chooses the font size and the columns of a lesson's log table. Lengths are in page units.
 import type { LogIndex } from '../../../../model/base/ids.ts';
 import { clamp } from '../../../figures/geometry.ts';
-import { CODE_LETTER_EM } from '../../../figures/textWidth.ts';
 import type { Size } from '../../../theme/sizes.ts';
+import { CODE_LETTER_EM } from '../../../theme/textWidth.ts';
 import { type Column, isSingle, rangeText, totalWidth } from '../axis/columns.ts';
 import type { AxisRoom } from '../axis/createAxis.ts';
 import type { LogShape } from '../axis/logShape.ts';

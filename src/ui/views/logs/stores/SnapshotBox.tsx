@@ -4,8 +4,8 @@ import type { NodeId } from '../../../../model/base/ids.ts';
 import { t } from '../../../../translations/translate.ts';
 import { count, joinWithCommas } from '../../../../wording/text/richText.ts';
 import { inspectSelection } from '../../../actions/inspect.ts';
-import { CODE_LETTER_EM, textWidth } from '../../../figures/textWidth.ts';
 import { fittingPairs, lettersOf, PAIR_GAP } from '../../../figures/valueTexts.ts';
+import { CODE_LETTER_EM, textWidth } from '../../../theme/textWidth.ts';
 import type { RowSnapshot } from '../serverRow.ts';
 import './snapshot.css';
 

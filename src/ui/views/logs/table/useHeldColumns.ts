@@ -1,6 +1,6 @@
 // Remembers the columns up to the mouse pointer, so that a new entry moves nothing away from under it.
 import { type PointerEvent, useState } from 'react';
-import { rootFontScale } from '../../../widgets/useSize.ts';
+import { rootFontScale } from '../../../browser/useSize.ts';
 import type { AxisColumn } from '../axis/logAxis.ts';
 import type { TableLayout } from './layoutTable.ts';
 

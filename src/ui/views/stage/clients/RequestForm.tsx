@@ -4,12 +4,12 @@ import type { NodeId } from '../../../../model/base/ids.ts';
 import { clerksOf } from '../../../../model/world.ts';
 import { t, verbatim } from '../../../../translations/translate.ts';
 import { announce } from '../../../announcer/announce.ts';
-import { session } from '../../../session/pageSession.ts';
+import { session } from '../../../app/pageSession.ts';
+import { isComposing } from '../../../browser/isComposing.ts';
+import { lazyView } from '../../../lazy/lazyView.ts';
 import { type PageState, usePage } from '../../../store/store.ts';
 import { Button } from '../../../widgets/Button.tsx';
 import { ErrorBoundary } from '../../../widgets/ErrorBoundary.tsx';
-import { isComposing } from '../../../widgets/isComposing.ts';
-import { lazyView } from '../../../widgets/lazyView.ts';
 import './requestForm.css';
 
 // The first picture needs neither the parser nor its error texts.

@@ -7,7 +7,7 @@ import { loseAnswerCommand } from '../../../actions/clientActions.ts';
 import { inspectSelection } from '../../../actions/inspect.ts';
 import { parseEntry } from '../../../actions/typedEntry.ts';
 import { expandShortForm, parseRequest } from '../../../actions/typedRequest.ts';
-import { session } from '../../../session/pageSession.ts';
+import { session } from '../../../app/pageSession.ts';
 import { selectSelectedNode } from '../../../store/selectors.ts';
 import { pageStore } from '../../../store/store.ts';
 

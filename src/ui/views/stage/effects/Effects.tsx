@@ -1,10 +1,10 @@
 // Draws the short animations of recent events in SVG, such as a commit, an election or a lost message. Each is rendered once and
 // then updated without React. During playback, the message canvas paints some or all of them instead.
 import { memo, useMemo, useRef } from 'react';
+import { useMedia } from '../../../browser/useMedia.ts';
 import { round } from '../../../figures/geometry.ts';
 import { type PageState, usePage, usePageStore } from '../../../store/store.ts';
 import { setAttributeIfChanged, useAnimatedRef } from '../../../store/useAnimatedRef.ts';
-import { useMedia } from '../../../widgets/useMedia.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import { paintsEffect, useCanvasShare } from '../messages/canvasShare.ts';
 import { EFFECT_FILL_OPACITY, effectFigure } from './effectShapes.ts';

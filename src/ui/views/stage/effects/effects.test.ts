@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, EventBody } from '../../../../model/event.ts';
 import type { Operation } from '../../../../model/kv/operation.ts';
-import { envelope, vote } from '../../../sampleWorld.fixture.ts';
+import { envelope, vote } from '../../../tests/sampleWorld.fixture.ts';
 import { effectsAt, isSameEffects, visibleEffects } from './effects.ts';
 
 const VOTE = vote(2);

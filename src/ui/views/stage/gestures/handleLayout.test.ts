@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { boxesOverlap, distanceToBox, lerpPoint } from '../../../figures/geometry.ts';
-import { clerk, server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { clerk, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
 import { handleAction, isOnWay, placeHandle } from './handleLayout.ts';
 import { anchorOf } from './usePointing.ts';

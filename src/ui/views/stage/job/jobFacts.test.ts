@@ -9,8 +9,8 @@ import {
   workerCardData,
   workerPhaseLabel,
 } from '../../../../wording/jobs/jobCards.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
-import { attempt, coordinator, jobWorld, running, store, task, worker } from '../../../sampleJob.fixture.ts';
+import { attempt, coordinator, jobWorld, running, store, task, worker } from '../../../tests/sampleJob.fixture.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import { barsOf, encodeTaskStates, layoutTaskBars, taskBarsPath, workerStatusText } from './JobCards.tsx';
 import { jobLinkShapes } from './jobCurves.ts';
 import { layoutJob } from './layoutJob.ts';

@@ -2,7 +2,7 @@
 // stage units, from the server's centre.
 
 import { boxesOverlap, clamp, distanceToBox, translateBox } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import { outlineRadius, serverLabelBox, serverTextBoxes } from './footprint.ts';
 import { joinToFit } from './joinToFit.ts';
 import type { ServerPlace, StageLayout } from './layoutTypes.ts';

@@ -1,9 +1,9 @@
 // Animates processes to their new positions when the network splits or heals. The progress follows the time shown. While the run
 // is paused, processes are at their final positions.
 import { useMemo, useState } from 'react';
+import { useMedia } from '../../../browser/useMedia.ts';
 import { lerpPoint } from '../../../figures/geometry.ts';
 import { type PageState, usePage, usePageStore } from '../../../store/store.ts';
-import { useMedia } from '../../../widgets/useMedia.ts';
 import { easeOutCubic, REDUCED_MOTION_QUERY } from '../effects/effects.ts';
 import { selectIsNearlyCrowded } from '../messages/canvasShare.ts';
 import { cardPlace, serverPlace } from './layoutStage.ts';

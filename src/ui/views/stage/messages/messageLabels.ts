@@ -1,8 +1,8 @@
 // Places the labels of messages, so that they cover nothing.
 import type { MessageId } from '../../../../model/base/ids.ts';
 import { type Box, boxesOverlap, distanceToBox, type Point, round, translateBox } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
 import type { Size } from '../../../theme/sizes.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import { serverLabelBoxes } from '../layout/curves.ts';
 import { serverFigureBox } from '../layout/footprint.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';

@@ -7,8 +7,8 @@ import { t } from '../../../../translations/translate.ts';
 import { opText, truncate } from '../../../../wording/text/op.ts';
 import { type Box, clamp, type Point } from '../../../figures/geometry.ts';
 import { messageLabel } from '../../../figures/messageAppearance.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
 import type { Size } from '../../../theme/sizes.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 
 const MAX_LABEL_CHARS = 20;
 

@@ -7,8 +7,8 @@ import { t } from '../../../../translations/translate.ts';
 import { andList, plural } from '../../../../wording/text/richText.ts';
 import { clamp, openPath, rightEdge, round } from '../../../figures/geometry.ts';
 import { areVerdictsHidden } from '../../../figures/hiddenVerdicts.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
 import { usePage } from '../../../store/store.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import type { PartitionColumn, PartitionWall, SharedBand, StageLayout } from '../layout/layoutTypes.ts';
 import { columnHeading, type SideHeading, sideMajorityText } from './sideHeading.ts';
 

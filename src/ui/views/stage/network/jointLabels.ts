@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../model/base/ids.ts';
 import type { Configuration } from '../../../../model/raft/members.ts';
 import { t } from '../../../../translations/translate.ts';
 import { type Box, boxesOverlap, lerpPoint, type Point, translateBox } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import { serverFigureBox, serverTextBoxes } from '../layout/footprint.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 

@@ -3,7 +3,7 @@ import type { Configuration } from '../../../../model/raft/members.ts';
 import type { LinkRule } from '../../../../model/scenario/command.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
 import { distanceToLine } from '../../../figures/geometry.ts';
-import { server } from '../../../sampleWorld.fixture.ts';
+import { server } from '../../../tests/sampleWorld.fixture.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
 import { columnHeading } from './sideHeading.ts';
 import { networkPartitionOf, partitionSides, sideOutline } from './sides.ts';

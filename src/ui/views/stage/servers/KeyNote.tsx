@@ -11,7 +11,7 @@ import {
   type Point,
   round,
 } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import { cardObstacles } from '../verdicts/cardObstacles.ts';
 

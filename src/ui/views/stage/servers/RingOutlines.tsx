@@ -4,7 +4,7 @@ import type { GroupId } from '../../../../model/base/ids.ts';
 import { t } from '../../../../translations/translate.ts';
 import { keyOrValueText, truncate } from '../../../../wording/text/op.ts';
 import { round } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import type { StageLayout } from '../layout/layoutTypes.ts';
 import { ringOutlinePath } from '../shards/layoutGroups.ts';
 

@@ -18,8 +18,8 @@ import {
   VoteDot,
 } from '../../../figures/ServerFigure.tsx';
 import { timerArcPath, voteDotPosition } from '../../../figures/serverShape.ts';
-import { CODE_LETTER_EM, textWidth } from '../../../figures/textWidth.ts';
 import { termColors } from '../../../theme/termColor.ts';
+import { CODE_LETTER_EM, textWidth } from '../../../theme/textWidth.ts';
 import { badgeHeight, badgePosition, outlineRadius } from '../layout/footprint.ts';
 import type { ServerPlace } from '../layout/layoutTypes.ts';
 import { fitServerData, fitValue, looksLikeTerm, type ServerData, serverDataOf } from './serverData.ts';

@@ -8,8 +8,8 @@ import { groupStores, valueOfKey } from '../../../../model/kv/stores.ts';
 import type { LessonStop } from '../../../../model/scenario/director.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
 import { possibleKeysInStop, selectedKeys, shownKey } from '../../../figures/shownKey.ts';
-import { clerk, entry, logOf, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
 import { read } from '../../../session/page.fixture.ts';
+import { clerk, entry, logOf, put, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { clerksInLesson, highlightedProcesses } from '../lessonFocus.ts';
 import { fitServerData, fitValue, serverDataOf } from './serverData.ts';
 

@@ -8,8 +8,8 @@ import type { ServerNode, World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { keyOrValueText } from '../../../../wording/text/op.ts';
 import { RECENT_COUNT, valueIn } from '../../../figures/shownKey.ts';
-import { CODE_LETTER_EM } from '../../../figures/textWidth.ts';
 import { cutValue } from '../../../figures/valueTexts.ts';
+import { CODE_LETTER_EM } from '../../../theme/textWidth.ts';
 
 /** The data shown in a server. Without a key, `value` is the last applied value, as in the labs and in recordings. */
 export interface ServerData {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { round } from '../../../figures/geometry.ts';
-import { clerk, put, server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { clerk, put, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { layoutStage, serverPlace } from '../layout/layoutStage.ts';
 import { timerCanvasShapes } from './timers.ts';
 

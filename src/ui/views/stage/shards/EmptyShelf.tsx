@@ -3,11 +3,11 @@ import type { KeyboardEvent, ReactNode, SyntheticEvent } from 'react';
 import type { GroupId } from '../../../../model/base/ids.ts';
 import { t } from '../../../../translations/translate.ts';
 import { contextMenuFor, findAction, type OfferedAction } from '../../../actions/targets.ts';
+import { session } from '../../../app/pageSession.ts';
 import { type Box, round } from '../../../figures/geometry.ts';
-import { textWidth } from '../../../figures/textWidth.ts';
-import { session } from '../../../session/pageSession.ts';
 import { selectArea } from '../../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../../store/store.ts';
+import { textWidth } from '../../../theme/textWidth.ts';
 import { NAME_SIZE } from './groupPanelContent.ts';
 import { LINE_HEIGHT } from './layoutShelf.ts';
 

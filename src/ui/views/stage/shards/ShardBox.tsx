@@ -5,7 +5,7 @@ import type { GroupId } from '../../../../model/base/ids.ts';
 import { isEqual } from '../../../../model/base/isEqual.ts';
 import { t } from '../../../../translations/translate.ts';
 import { round } from '../../../figures/geometry.ts';
-import { textWidth, truncateToWidth } from '../../../figures/textWidth.ts';
+import { textWidth, truncateToWidth } from '../../../theme/textWidth.ts';
 import { isRefused, NAME_SIZE, shardAriaLabel } from './groupPanelContent.ts';
 import { fitsShardNumber, keyLines, LINE_HEIGHT, type PlacedShard } from './layoutShelf.ts';
 

@@ -4,7 +4,7 @@ import { initialShardConfig, type ShardKvState } from '../../../../model/kv/shar
 import type { ShardConfig } from '../../../../model/kv/shardConfig.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
 import { violationOf } from '../../../../model/violation.fixture.ts';
-import { server, worldOf } from '../../../sampleWorld.fixture.ts';
+import { server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { groupAriaLabel, groupPanelContent, groupStatusLine } from './groupPanelContent.ts';
 
 const SETUP = { ...DEFAULT_SETUP, shards: 4, groups: 3, servers: 1, controllers: 1, clerks: 0 };

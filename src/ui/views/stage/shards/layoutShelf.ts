@@ -7,9 +7,9 @@ import { formatRanges } from '../../../../wording/shards/shardCopies.ts';
 import { shardsOwnedBy } from '../../../../wording/shards/shardSummary.ts';
 import { keyOrValueText } from '../../../../wording/text/op.ts';
 import type { Box, Point } from '../../../figures/geometry.ts';
-import { CODE_LETTER_EM, textWidth, truncateToWidth } from '../../../figures/textWidth.ts';
 import { pairText } from '../../../figures/valueTexts.ts';
 import type { Size } from '../../../theme/sizes.ts';
+import { CODE_LETTER_EM, textWidth, truncateToWidth } from '../../../theme/textWidth.ts';
 import { type GroupPanelContent, NAME_SIZE, type ShardBoxContent } from './groupPanelContent.ts';
 
 export const LINE_HEIGHT = 15;

@@ -1,7 +1,7 @@
 // Hides the story's rows that don't fit into the caption's cell. Their room depends on the window, the language and the
 // texts around them, so it's measured.
 import { type RefObject, useLayoutEffect, useRef } from 'react';
-import { scrollHintHeight } from '../../../widgets/moreBelow.ts';
+import { scrollHintHeight } from '../../../browser/moreBelow.ts';
 import { fittingRows, type MeasuredRow } from './fittingRows.ts';
 
 type Rank = MeasuredRow['rank'];

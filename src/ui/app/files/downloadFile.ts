@@ -1,6 +1,6 @@
 // Saves a file through the browser's downloads.
-import { t } from '../../translations/translate.ts';
-import { announce } from '../announcer/announce.ts';
+import { t } from '../../../translations/translate.ts';
+import { announce } from '../../announcer/announce.ts';
 
 /** Lets the browser download a text or blob as a file, and says the `confirmation` to screen readers. */
 export function downloadFile(name: string, content: string | Blob, confirmation: string = t`Saved as ${name}`): void {

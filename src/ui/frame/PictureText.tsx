@@ -1,14 +1,14 @@
 // A picture's description, for screen readers. It isn't a live region: readers come to it when they want to know the state.
 import { memo, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { t } from '../translations/translate.ts';
+import { t } from '../../translations/translate.ts';
+import { pictureSource } from '../figures/pictureSource.ts';
+import { lazyView } from '../lazy/lazyView.ts';
+import type { LessonSceneSpec } from '../lessons/sceneSpec.ts';
+import { selectIsWorkloadPlaying } from '../store/freePlay.ts';
+import { usePageStore } from '../store/store.ts';
 import { describePicture } from './describePicture.ts';
-import { pictureSource } from './figures/pictureSource.ts';
-import type { LessonSceneSpec } from './lessons/sceneSpec.ts';
-import { selectIsWorkloadPlaying } from './store/freePlay.ts';
-import { usePageStore } from './store/store.ts';
-import { lazyView } from './widgets/lazyView.ts';
 
-const FiguresText = lazyView(() => import('./views/runFigures/FiguresText.tsx'));
+const FiguresText = lazyView(() => import('../views/runFigures/FiguresText.tsx'));
 
 export interface PictureTextProps {
   /** Null in Play. */

@@ -2,47 +2,47 @@
 
 import { ArrowLeft, ChartScatter, ChevronDown, Maximize2, Minimize2 } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import { hasChart } from '../model/measure/measurement.ts';
-import { inEnglish, t } from '../translations/translate.ts';
-import { runAction } from './actions/action.ts';
-import { DRAW_LOGS_ACTION, ENLARGE_ACTIONS, showChartOfRun } from './actions/pageActions.ts';
-import { DEBUG_PARTS } from './debugParts.ts';
-import { Events, Figure2, Inspector, Logs, StepPanel, type View, ViewSlot } from './LazyViews.tsx';
-import { selectAnsweredQuestion, selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
-import { selectShared } from './store/shared.ts';
-import { type PageState, type PanelId, usePage } from './store/store.ts';
-import type { TabId } from './store/tabs.ts';
-import { useTabs } from './store/useTabs.ts';
-import { enlargePanel } from './store/view.ts';
-import { ScenarioButton } from './views/topbar/TopBar.tsx';
-import { Button } from './widgets/Button.tsx';
-import { LazyMenu } from './widgets/LazyMenu.tsx';
-import { lazyView } from './widgets/lazyView.ts';
-import { TourButtons, useIsTourOnStage } from './widgets/story/Notes.tsx';
-import './theme/panes.css';
+import { hasChart } from '../../model/measure/measurement.ts';
+import { inEnglish, t } from '../../translations/translate.ts';
+import { runAction } from '../actions/action.ts';
+import { DRAW_LOGS_ACTION, ENLARGE_ACTIONS, showChartOfRun } from '../actions/pageActions.ts';
+import { DEBUG_PARTS } from '../debugParts.ts';
+import { Events, Figure2, Inspector, Logs, StepPanel, type View, ViewSlot } from '../lazy/LazyViews.tsx';
+import { lazyView } from '../lazy/lazyView.ts';
+import { selectAnsweredQuestion, selectArea, selectEnlargedPanel, selectScenario } from '../store/selectors.ts';
+import { selectShared } from '../store/shared.ts';
+import { type PageState, type PanelId, usePage } from '../store/store.ts';
+import type { TabId } from '../store/tabs.ts';
+import { useTabs } from '../store/useTabs.ts';
+import { enlargePanel } from '../store/view.ts';
+import { ScenarioButton } from '../views/topbar/TopBar.tsx';
+import { Button } from '../widgets/Button.tsx';
+import { LazyMenu } from '../widgets/LazyMenu.tsx';
+import { TourButtons, useIsTourOnStage } from '../widgets/story/Notes.tsx';
+import '../theme/panes.css';
 
-const Tools = lazyView(() => import('./views/tools/ClusterToolbar.tsx'));
-const RulesState = lazyView(() => import('./views/checks/RulesState.tsx'));
-const ViewMenu = lazyView(() => import('./views/topbar/ViewMenu.tsx'));
+const Tools = lazyView(() => import('../views/tools/ClusterToolbar.tsx'));
+const RulesState = lazyView(() => import('../views/checks/RulesState.tsx'));
+const ViewMenu = lazyView(() => import('../views/topbar/ViewMenu.tsx'));
 
 export const VIEWS: Readonly<Record<TabId, View | undefined>> = {
   findings: DEBUG_PARTS.Findings,
   logs: Logs,
   inspector: Inspector,
-  story: lazyView(() => import('./widgets/story/PlayStory.tsx')),
+  story: lazyView(() => import('../widgets/story/PlayStory.tsx')),
   events: Events,
-  messages: lazyView(() => import('./views/messages/MessagesTab.tsx')),
+  messages: lazyView(() => import('../views/messages/MessagesTab.tsx')),
   prints: DEBUG_PARTS.Prints,
-  spacetime: lazyView(() => import('./views/spacetime/Spacetime.tsx')),
-  roles: lazyView(() => import('./views/runFigures/RolesTab.tsx')),
-  clients: lazyView(() => import('./views/clients/Clients.tsx')),
-  mapreduce: lazyView(() => import('./views/mapreduce/MapReduce.tsx')),
-  history: lazyView(() => import('./views/history/HistoryTab.tsx')),
+  spacetime: lazyView(() => import('../views/spacetime/Spacetime.tsx')),
+  roles: lazyView(() => import('../views/runFigures/RolesTab.tsx')),
+  clients: lazyView(() => import('../views/clients/Clients.tsx')),
+  mapreduce: lazyView(() => import('../views/mapreduce/MapReduce.tsx')),
+  history: lazyView(() => import('../views/history/HistoryTab.tsx')),
   step: StepPanel,
-  overview: lazyView(() => import('./views/inspector/Overview.tsx')),
+  overview: lazyView(() => import('../views/inspector/Overview.tsx')),
   figure2: Figure2,
-  checks: lazyView(() => import('./views/checks/Checks.tsx')),
-  scenario: lazyView(() => import('./views/editor/ScenarioTab.tsx')),
+  checks: lazyView(() => import('../views/checks/Checks.tsx')),
+  scenario: lazyView(() => import('../views/editor/ScenarioTab.tsx')),
 };
 
 const selectIsFromDrawing = ({ screen }: PageState) =>
@@ -80,7 +80,7 @@ export function ToolRow({
           className="back-to-sheet"
           aria-label={t`Back to the answer`}
           title={t`Back to the answer`}
-          onClick={() => void import('./app/openTarget.ts').then(({ openTarget }) => openTarget({ question }))}
+          onClick={() => void import('../app/openTarget.ts').then(({ openTarget }) => openTarget({ question }))}
         >
           <ArrowLeft aria-hidden /> <span>{t`The answer [as to a question]`}</span>
         </Button>

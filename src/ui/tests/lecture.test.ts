@@ -1,20 +1,20 @@
 // No picture or printed page of a lesson gives an answer away.
 import { expect, it, vi } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { LESSONS } from '../content/lessons/lessons.ts';
-import { countStops, lessonTasks } from '../model/scenario/director.ts';
-import { serversOf } from '../model/world.ts';
-import { FOR_STUDENTS_LINE } from '../scenario/forStudents.ts';
-import { print } from '../scenario/print.ts';
-import { decisionAt } from './figures/decision.ts';
-import { decisionLines, plain } from './figures/decisionTexts.ts';
-import { LECTURE } from './lessons/lecture.fixture.ts';
-import { printedStops } from './lessons/printedStops.ts';
-import { lessonSceneAt, lessonScenes } from './lessons/scene.ts';
-import { read, testSession } from './session/page.fixture.ts';
-import type { PageState } from './store/store.ts';
-import { visiblePart } from './views/logs/visiblePart.ts';
-import { ringVerdicts } from './views/stage/verdicts/ringVerdicts.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import { countStops, lessonTasks } from '../../model/scenario/director.ts';
+import { serversOf } from '../../model/world.ts';
+import { FOR_STUDENTS_LINE } from '../../scenario/forStudents.ts';
+import { print } from '../../scenario/print.ts';
+import { decisionAt } from '../figures/decision.ts';
+import { decisionLines, plain } from '../figures/decisionTexts.ts';
+import { LECTURE } from '../lessons/lecture.fixture.ts';
+import { printedStops } from '../lessons/printedStops.ts';
+import { lessonSceneAt, lessonScenes } from '../lessons/scene.ts';
+import { read, testSession } from '../session/page.fixture.ts';
+import type { PageState } from '../store/store.ts';
+import { visiblePart } from '../views/logs/visiblePart.ts';
+import { ringVerdicts } from '../views/stage/verdicts/ringVerdicts.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 0);
 vi.stubGlobal('cancelAnimationFrame', () => {});

@@ -2,7 +2,7 @@
 
 import { MAX_VIEW_WORD_CHARS } from '../../links/link.ts';
 import { escapeKey, unescapeKey } from '../../links/linkKey.ts';
-import type { Fold, Selection } from '../store/store.ts';
+import type { Fold, Selection } from './store.ts';
 
 const encodeFold = ({ node, first, last }: Fold): string => `${node}.${first}-${last}`;
 

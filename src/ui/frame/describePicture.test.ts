@@ -1,17 +1,17 @@
 // Reads descriptions back into facts, and compares these with the world's raw fields.
 import { describe, expect, it, vi } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
-import { chapterQuiz } from '../content/lessons/quiz.ts';
-import { toArray } from '../model/base/list.ts';
-import { linkRule, serversOf, type World } from '../model/world.ts';
-import { randomMoments } from '../wording/tests/randomMoments.fixture.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { LESSONS, QUIZ_CHAPTERS } from '../../content/lessons/lessons.ts';
+import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import { toArray } from '../../model/base/list.ts';
+import { linkRule, serversOf, type World } from '../../model/world.ts';
+import { randomMoments } from '../../wording/tests/randomMoments.fixture.ts';
+import { pictureSource } from '../figures/pictureSource.ts';
+import { printedStops } from '../lessons/printedStops.ts';
+import { lessonSceneAt, lessonScenes } from '../lessons/scene.ts';
+import { read, testSession } from '../session/page.fixture.ts';
+import { createPageStore } from '../store/store.ts';
 import { describePicture } from './describePicture.ts';
-import { pictureSource } from './figures/pictureSource.ts';
-import { printedStops } from './lessons/printedStops.ts';
-import { lessonSceneAt, lessonScenes } from './lessons/scene.ts';
-import { read, testSession } from './session/page.fixture.ts';
-import { createPageStore } from './store/store.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
 vi.stubGlobal('cancelAnimationFrame', () => {});

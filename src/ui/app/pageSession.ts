@@ -3,19 +3,19 @@
 
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { hasKeysForPage } from '../actions/pendingKeys.ts';
+import { prefersReducedMotion } from '../browser/useMedia.ts';
 import { loadTextsOfScenario } from '../firstVisit/texts.ts';
 import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
+import { revealStep } from '../session/revealStep.ts';
+import { createSession } from '../session/session.ts';
 import { replaceUrlFragment } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
-import { prefersReducedMotion } from '../widgets/useMedia.ts';
 import { createBackgroundEngine } from '../workers/background.ts';
 import { createEngineConnection } from '../workers/remote.ts';
-import { revealStep } from './revealStep.ts';
-import { createSession } from './session.ts';
 
 /** Loads the data for a scenario's MapReduce job; null if there is no job. The module is imported lazily. */
 export const fetchJobData = (scenario: Scenario) =>
-  scenario.setup.job === null ? null : import('./jobData.ts').then(({ jobDataFor }) => jobDataFor(scenario));
+  scenario.setup.job === null ? null : import('../session/jobData.ts').then(({ jobDataFor }) => jobDataFor(scenario));
 
 /** Whether a run may start playing by itself now. */
 export const mayAutoplay = (): boolean => !hasKeysForPage() && !prefersReducedMotion();

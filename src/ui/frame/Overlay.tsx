@@ -1,11 +1,11 @@
 // Holds a view that has no place in the page's layout, such as a dialog. If it fails, a notice says so, because a
 // message in its place would be below the screen.
 import type { ReactElement, ReactNode } from 'react';
-import { t } from '../translations/translate.ts';
-import { loadFailedNotice, notify } from './session/notices.ts';
-import { pageStore } from './store/store.ts';
-import { ErrorBoundary } from './widgets/ErrorBoundary.tsx';
-import { isLoadFailure } from './widgets/lazyView.ts';
+import { t } from '../../translations/translate.ts';
+import { isLoadFailure } from '../lazy/lazyView.ts';
+import { loadFailedNotice, notify } from '../session/notices.ts';
+import { pageStore } from '../store/store.ts';
+import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
 
 interface Props {
   /** The view's name in the notice, such as "The menu". */

@@ -1,16 +1,16 @@
 // Play's picture beside its story, on random runs: fading entries, the ring's cards, and the arrows in the logs.
 import { expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
-import { advanceRun } from '../engine/timeline/advance.ts';
-import { MARKING_STEPPER, simulatedSource } from '../engine/timeline/source.ts';
-import { at, toArray } from '../model/base/list.ts';
-import { committedAt } from '../model/ghost.ts';
-import { serversOf } from '../model/world.ts';
-import { decisionAt } from './figures/decision.ts';
-import { read } from './session/page.fixture.ts';
-import { createPageStore, type PageState } from './store/store.ts';
-import { deletionsSelector } from './views/logs/table/deletions.ts';
-import { ringVerdicts, verdictsBesideStory } from './views/stage/verdicts/ringVerdicts.ts';
+import { LONG } from '../../../scripts/suites.ts';
+import { advanceRun } from '../../engine/timeline/advance.ts';
+import { MARKING_STEPPER, simulatedSource } from '../../engine/timeline/source.ts';
+import { at, toArray } from '../../model/base/list.ts';
+import { committedAt } from '../../model/ghost.ts';
+import { serversOf } from '../../model/world.ts';
+import { decisionAt } from '../figures/decision.ts';
+import { read } from '../session/page.fixture.ts';
+import { createPageStore, type PageState } from '../store/store.ts';
+import { deletionsSelector } from '../views/logs/table/deletions.ts';
+import { ringVerdicts, verdictsBesideStory } from '../views/stage/verdicts/ringVerdicts.ts';
 
 /** A leader takes writes while it's cut off. */
 const healed = (seed: number) => `raft 1; nodes 5  seed ${seed}  snapshot ${seed % 2 ? 0 : 60}  latency 5..30

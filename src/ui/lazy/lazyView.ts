@@ -2,7 +2,7 @@
 // for 300 ms (FALLBACK_THROTTLE_MS in react-dom).
 
 import { type ComponentType, createElement, type ReactNode, useContext, useLayoutEffect, useState } from 'react';
-import { PrerenderContext } from './prerender.ts';
+import { PrerenderContext } from '../browser/prerender.ts';
 
 export interface LazyView<Props> {
   /** `fallback` is shown until the code is there. A failed download is thrown to the nearest error boundary. */

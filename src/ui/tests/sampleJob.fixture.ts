@@ -1,11 +1,11 @@
 // For tests of the views: a MapReduce job made by hand, so that what is shown is known field by field.
-import { NEVER } from '../model/base/ids.ts';
-import { type StoredFile, withFiles } from '../model/jobs/jobFiles.ts';
-import type { CoordinatorNode, StoreNode, WorkerNode } from '../model/jobs/jobNodes.ts';
-import { type Attempt, DEFAULT_JOB, type JobSetup, type Task } from '../model/jobs/mapreduce.ts';
-import { NO_TRAFFIC } from '../model/nodeBase.ts';
-import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
-import type { Node, World } from '../model/world.ts';
+import { NEVER } from '../../model/base/ids.ts';
+import { type StoredFile, withFiles } from '../../model/jobs/jobFiles.ts';
+import type { CoordinatorNode, StoreNode, WorkerNode } from '../../model/jobs/jobNodes.ts';
+import { type Attempt, DEFAULT_JOB, type JobSetup, type Task } from '../../model/jobs/mapreduce.ts';
+import { NO_TRAFFIC } from '../../model/nodeBase.ts';
+import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
+import type { Node, World } from '../../model/world.ts';
 import { worldOf } from './sampleWorld.fixture.ts';
 
 /** An idle task without attempts, unless `rest` overrides that. */

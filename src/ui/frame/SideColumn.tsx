@@ -1,17 +1,17 @@
 // The side column of a wide page: the details of the selection or the step, and then the tabs.
 import { type ReactNode, useEffect, useRef } from 'react';
-import { inEnglish, t } from '../translations/translate.ts';
-import { Inspector, StepPanel, ViewSlot } from './LazyViews.tsx';
+import { inEnglish, t } from '../../translations/translate.ts';
+import { focusSource } from '../browser/focusSource.ts';
+import { Inspector, StepPanel, ViewSlot } from '../lazy/LazyViews.tsx';
+import { selectHasProblem } from '../store/problem.ts';
+import { selectIsAskingWhy, selectIsStepOpen, selectScenario } from '../store/selectors.ts';
+import { selectShared } from '../store/shared.ts';
+import { type PageState, usePage } from '../store/store.ts';
+import { selectIsStoryCovered } from '../store/storyPlace.ts';
+import { sideTabs, type TabId } from '../store/tabs.ts';
+import { openTab } from '../store/view.ts';
+import { Tabs } from '../widgets/Tabs.tsx';
 import { Pane, ProblemPanel, VIEWS } from './Panes.tsx';
-import { selectHasProblem } from './store/problem.ts';
-import { selectIsAskingWhy, selectIsStepOpen, selectScenario } from './store/selectors.ts';
-import { selectShared } from './store/shared.ts';
-import { type PageState, usePage } from './store/store.ts';
-import { selectIsStoryCovered } from './store/storyPlace.ts';
-import { sideTabs, type TabId } from './store/tabs.ts';
-import { openTab } from './store/view.ts';
-import { focusSource } from './widgets/focusSource.ts';
-import { Tabs } from './widgets/Tabs.tsx';
 
 const selectHasSelection = ({ selection }: PageState): boolean => selection !== null;
 const selectSideTab = ({ sideTab }: PageState): TabId => sideTab;

@@ -1,10 +1,10 @@
 // For tests of the views: a small sharded store made by hand, in the middle of a hand-over.
 
-import { initialShardConfig, type ShardKvState, type ShardState } from '../model/kv/shard.ts';
-import type { ShardConfig } from '../model/kv/shardConfig.ts';
-import { memberIds, processesOf } from '../model/scenario/processes.ts';
-import { DEFAULT_SETUP, type Setup } from '../model/scenario/setup.ts';
-import type { Node, ServerNode, World } from '../model/world.ts';
+import { initialShardConfig, type ShardKvState, type ShardState } from '../../model/kv/shard.ts';
+import type { ShardConfig } from '../../model/kv/shardConfig.ts';
+import { memberIds, processesOf } from '../../model/scenario/processes.ts';
+import { DEFAULT_SETUP, type Setup } from '../../model/scenario/setup.ts';
+import type { Node, ServerNode, World } from '../../model/world.ts';
 import { clerk, server, worldOf } from './sampleWorld.fixture.ts';
 
 /** Two groups of two servers each, a shard controller of one, four shards, two clerks. */

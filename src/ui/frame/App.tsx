@@ -1,17 +1,18 @@
 // The page layout: the top bar and the open screen. This file only places the views.
 
 import type { ReactElement } from 'react';
-import { t } from '../translations/translate.ts';
-import { takeBufferedKeys } from './actions/pendingKeys.ts';
-import { LiveRegion } from './announcer/LiveRegion.tsx';
-import { ScreenTitle } from './announcer/pageTitle.ts';
-import { DEBUG_PARTS } from './debugParts.ts';
-import { Learn } from './LazyScreens.tsx';
-import { StepPanel, type View, ViewSlot } from './LazyViews.tsx';
-import { Chart } from './lazyChart.ts';
-import { lazyWithQuestions } from './lazyWithQuestions.ts';
-import { Overlay } from './Overlay.tsx';
-import { isEmbedded } from './store/embedded.ts';
+import { t } from '../../translations/translate.ts';
+import { takeBufferedKeys } from '../actions/pendingKeys.ts';
+import { LiveRegion } from '../announcer/LiveRegion.tsx';
+import { ScreenTitle } from '../announcer/pageTitle.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../browser/useMedia.ts';
+import { DEBUG_PARTS } from '../debugParts.ts';
+import { Learn } from '../lazy/LazyScreens.tsx';
+import { StepPanel, type View, ViewSlot } from '../lazy/LazyViews.tsx';
+import { Chart } from '../lazy/lazyChart.ts';
+import { lazyView } from '../lazy/lazyView.ts';
+import { lazyWithQuestions } from '../lazy/lazyWithQuestions.ts';
+import { isEmbedded } from '../store/embedded.ts';
 import {
   selectArea,
   selectContextMenu,
@@ -23,15 +24,14 @@ import {
   selectIsPresenting,
   selectLanguage,
   selectScreen,
-} from './store/selectors.ts';
-import { type DialogId, usePage } from './store/store.ts';
-import { openDialog } from './store/view.ts';
-import { ErrorPage } from './views/notices/ErrorPage.tsx';
-import { Notices } from './views/notices/Notices.tsx';
-import { TopBar } from './views/topbar/TopBar.tsx';
-import { ErrorBoundary } from './widgets/ErrorBoundary.tsx';
-import { lazyView } from './widgets/lazyView.ts';
-import { ONE_PANEL_QUERY, useMedia } from './widgets/useMedia.ts';
+} from '../store/selectors.ts';
+import { type DialogId, usePage } from '../store/store.ts';
+import { openDialog } from '../store/view.ts';
+import { ErrorPage } from '../views/notices/ErrorPage.tsx';
+import { Notices } from '../views/notices/Notices.tsx';
+import { TopBar } from '../views/topbar/TopBar.tsx';
+import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
+import { Overlay } from './Overlay.tsx';
 
 declare module 'react' {
   /** Views pass their measures and colours to the style sheets as custom properties. */
@@ -43,36 +43,36 @@ declare module 'react' {
 /** Loaded only on wide screens, because it needs a library for resizing panels. */
 const WidePanels = lazyView(() => import('./WidePanels.tsx'));
 const PhonePanels = lazyView(() => import('./PhonePanels.tsx'));
-const Write = lazyView(() => import('./views/write/LessonEditor.tsx'));
+const Write = lazyView(() => import('../views/write/LessonEditor.tsx'));
 const BuildArea = lazyView(() => import('./BuildArea.tsx'));
-const DrawnLogsScreen = lazyView(() => import('./views/draw/DrawnLogsScreen.tsx'));
-const Answer = lazyView(() => import('./views/learn/AnswerPage.tsx'));
-const Presenting = lazyView(() => import('./views/learn/PresentationMode.tsx'));
-const Timeline = lazyView(() => import('./views/timeline/Timeline.tsx'));
-const Why = lazyView(() => import('./views/why/Why.tsx'));
-const Keys = lazyView(() => import('./actions/Keys.tsx'));
-const Spoken = lazyView(() => import('./announcer/RunAnnouncer.tsx'));
+const DrawnLogsScreen = lazyView(() => import('../views/draw/DrawnLogsScreen.tsx'));
+const Answer = lazyView(() => import('../views/learn/AnswerPage.tsx'));
+const Presenting = lazyView(() => import('../views/learn/PresentationMode.tsx'));
+const Timeline = lazyView(() => import('../views/timeline/Timeline.tsx'));
+const Why = lazyView(() => import('../views/why/Why.tsx'));
+const Keys = lazyView(() => import('../actions/Keys.tsx'));
+const Spoken = lazyView(() => import('../announcer/RunAnnouncer.tsx'));
 
 /** The link to the full playground, shown only in an iframe. */
-const WholePage = lazyView(() => import('./views/embed/FullPageLink.tsx'));
+const WholePage = lazyView(() => import('../views/embed/FullPageLink.tsx'));
 
 /** Each dialog is loaded when it is first opened. */
 const DIALOGS: Readonly<Record<DialogId, View>> = {
-  settings: lazyView(() => import('./views/settings/Settings.tsx')),
-  bug: lazyView(() => import('./views/settings/AddBug.tsx')),
-  scenarios: lazyView(() => import('./views/topbar/AllScenarios.tsx')),
-  share: lazyView(() => import('./views/share/Share.tsx')),
-  print: lazyView(() => import('./views/share/PrintDialog.tsx')),
-  help: lazyView(() => import('./views/help/Help.tsx')),
-  compare: lazyView(() => import('./views/compare/Compare.tsx')),
-  until: lazyView(() => import('./views/until/BreakpointsDialog.tsx')),
-  job: lazyView(() => import('./views/mapreduce/JobForm.tsx')),
-  rule: lazyView(() => import('./views/build/EditRule.tsx')),
-  code: lazyView(() => import('./views/build/AskForCode.tsx')),
-  work: lazyView(() => import('./views/work/SavedWork.tsx')),
-  handIn: lazyView(() => import('./views/homework/HandIn.tsx')),
-  grade: lazyView(() => import('./views/homework/Grade.tsx')),
-  palette: lazyWithQuestions(() => import('./views/palette/Palette.tsx')),
+  settings: lazyView(() => import('../views/settings/Settings.tsx')),
+  bug: lazyView(() => import('../views/settings/AddBug.tsx')),
+  scenarios: lazyView(() => import('../views/topbar/AllScenarios.tsx')),
+  share: lazyView(() => import('../views/share/Share.tsx')),
+  print: lazyView(() => import('../views/share/PrintDialog.tsx')),
+  help: lazyView(() => import('../views/help/Help.tsx')),
+  compare: lazyView(() => import('../views/compare/Compare.tsx')),
+  until: lazyView(() => import('../views/until/BreakpointsDialog.tsx')),
+  job: lazyView(() => import('../views/mapreduce/JobForm.tsx')),
+  rule: lazyView(() => import('../views/build/EditRule.tsx')),
+  code: lazyView(() => import('../views/build/AskForCode.tsx')),
+  work: lazyView(() => import('../views/work/SavedWork.tsx')),
+  handIn: lazyView(() => import('../views/homework/HandIn.tsx')),
+  grade: lazyView(() => import('../views/homework/Grade.tsx')),
+  palette: lazyWithQuestions(() => import('../views/palette/Palette.tsx')),
 };
 
 /** Remounts the page when the language changes, so that no view keeps old texts. The run stays in the store. */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../model/base/ids.ts';
 import { BREAKPOINT_LIMITS, type Breakpoint, WATCHED_FIELDS } from '../../model/scenario/breakpoint.ts';
 import { t, verbatim } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
-import { pageStore } from './store.ts';
+import { pageStore } from '../store/store.ts';
 
 export const lineBreakpoint = (line: number): string => verbatim`line ${line}`;
 

@@ -1,14 +1,14 @@
 // Says in sentences what a picture shows, for readers who can't see it. Each view words its part with the functions that it draws
 // with, so what a lesson or an open question hides is missing here too.
-import { serversOf } from '../model/world.ts';
-import { scenarioText } from '../translations/scenarioText.ts';
-import { t } from '../translations/translate.ts';
-import { andList } from '../wording/text/richText.ts';
-import type { PictureSource } from './figures/pictureSource.ts';
-import { describeLogs, describeRowHeads } from './views/logs/describeLogs.ts';
-import { describeWords } from './views/mapreduce/describeWords.ts';
-import { describeMessages, describeNetwork } from './views/stage/describeNetwork.ts';
-import { describeProcesses, describeVerdicts } from './views/stage/describeProcesses.ts';
+import { serversOf } from '../../model/world.ts';
+import { scenarioText } from '../../translations/scenarioText.ts';
+import { t } from '../../translations/translate.ts';
+import { andList } from '../../wording/text/richText.ts';
+import type { PictureSource } from '../figures/pictureSource.ts';
+import { describeLogs, describeRowHeads } from '../views/logs/describeLogs.ts';
+import { describeWords } from '../views/mapreduce/describeWords.ts';
+import { describeMessages, describeNetwork } from '../views/stage/describeNetwork.ts';
+import { describeProcesses, describeVerdicts } from '../views/stage/describeProcesses.ts';
 
 /** Returns short paragraphs, without those of a scene's figures. Messages come last, because they are many, and matter least. */
 export function describePicture(source: PictureSource): readonly string[] {

@@ -1,25 +1,25 @@
 // The panels of a phone: the cluster, and one view at a time below it or beside it.
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { serversOf } from '../model/world.ts';
-import { t } from '../translations/translate.ts';
-import { encodeSelection } from './app/linkSelection.ts';
-import { PictureText, Stage, ViewSlot } from './LazyViews.tsx';
+import { serversOf } from '../../model/world.ts';
+import { t } from '../../translations/translate.ts';
+import { useMedia } from '../browser/useMedia.ts';
+import { PictureText, Stage, ViewSlot } from '../lazy/LazyViews.tsx';
+import { lazyView } from '../lazy/lazyView.ts';
+import { encodeSelection } from '../store/linkSelection.ts';
+import { hideDetails, selectHasDetails, showDetails } from '../store/phoneDetails.ts';
+import { selectHasProblem } from '../store/problem.ts';
+import { selectArea, selectEnlargedPanel, selectScenario } from '../store/selectors.ts';
+import { selectShared } from '../store/shared.ts';
+import { type PageState, usePage } from '../store/store.ts';
+import { useTabs } from '../store/useTabs.ts';
+import { viewHeight } from '../store/viewHeight.ts';
+import { upToWidth } from '../theme/sizes.ts';
+import { Notices } from '../views/notices/Notices.tsx';
+import { Button } from '../widgets/Button.tsx';
 import { Pane, ProblemPanel, ToolRow, ViewPane } from './Panes.tsx';
-import { hideDetails, selectHasDetails, showDetails } from './store/phoneDetails.ts';
-import { selectHasProblem } from './store/problem.ts';
-import { selectArea, selectEnlargedPanel, selectScenario } from './store/selectors.ts';
-import { selectShared } from './store/shared.ts';
-import { type PageState, usePage } from './store/store.ts';
-import { useTabs } from './store/useTabs.ts';
-import { viewHeight } from './store/viewHeight.ts';
-import { upToWidth } from './theme/sizes.ts';
-import { Notices } from './views/notices/Notices.tsx';
-import { Button } from './widgets/Button.tsx';
-import { lazyView } from './widgets/lazyView.ts';
-import { useMedia } from './widgets/useMedia.ts';
 
-const LogStrip = lazyView(() => import('./views/logs/table/LogStrip.tsx'));
+const LogStrip = lazyView(() => import('../views/logs/table/LogStrip.tsx'));
 
 /** A larger cluster, a sharded store and a job need all the height for the stage. */
 const MAX_THIN_LOGS = 7;

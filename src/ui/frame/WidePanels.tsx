@@ -2,17 +2,17 @@
 
 import { type ReactNode, useEffect } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from 'react-resizable-panels';
-import { t } from '../translations/translate.ts';
-import { PictureText, Stage, ViewSlot } from './LazyViews.tsx';
+import { t } from '../../translations/translate.ts';
+import { PictureText, Stage, ViewSlot } from '../lazy/LazyViews.tsx';
+import { panelLayoutStorage } from '../store/preferences.ts';
+import { selectHasProblem } from '../store/problem.ts';
+import { selectEnlargedPanel, selectScenario } from '../store/selectors.ts';
+import { usePage } from '../store/store.ts';
+import { useTabs } from '../store/useTabs.ts';
+import { type ViewHeight, viewHeight } from '../store/viewHeight.ts';
+import { Notices } from '../views/notices/Notices.tsx';
 import { Pane, ToolRow, ViewPane } from './Panes.tsx';
 import { SideColumn } from './SideColumn.tsx';
-import { panelLayoutStorage } from './store/preferences.ts';
-import { selectHasProblem } from './store/problem.ts';
-import { selectEnlargedPanel, selectScenario } from './store/selectors.ts';
-import { usePage } from './store/store.ts';
-import { useTabs } from './store/useTabs.ts';
-import { type ViewHeight, viewHeight } from './store/viewHeight.ts';
-import { Notices } from './views/notices/Notices.tsx';
 
 /** A recording with a problem has the side column first and wider, because its code matters most. */
 export default function WidePanels() {

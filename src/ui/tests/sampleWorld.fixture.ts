@@ -1,16 +1,16 @@
 // For tests of the views: small worlds made by hand, so that what is shown is known field by field.
 
-import { NEVER } from '../model/base/ids.ts';
-import { emptyList, listOf } from '../model/base/list.ts';
-import { EMPTY_GHOST } from '../model/ghost.ts';
-import { EMPTY_JOB_TALLY } from '../model/jobs/mapreduce.ts';
-import type { KvOp, Op } from '../model/kv/kv.ts';
-import type { Envelope, Message } from '../model/network/message.ts';
-import { NO_TRAFFIC } from '../model/nodeBase.ts';
-import type { Entry, Log, RaftState } from '../model/raft/raft.ts';
-import { idsOfKind, processesOf, serverIds } from '../model/scenario/processes.ts';
-import { DEFAULT_SETUP, type Setup } from '../model/scenario/setup.ts';
-import type { ClerkNode, Node, ServerNode, World } from '../model/world.ts';
+import { NEVER } from '../../model/base/ids.ts';
+import { emptyList, listOf } from '../../model/base/list.ts';
+import { EMPTY_GHOST } from '../../model/ghost.ts';
+import { EMPTY_JOB_TALLY } from '../../model/jobs/mapreduce.ts';
+import type { KvOp, Op } from '../../model/kv/kv.ts';
+import type { Envelope, Message } from '../../model/network/message.ts';
+import { NO_TRAFFIC } from '../../model/nodeBase.ts';
+import type { Entry, Log, RaftState } from '../../model/raft/raft.ts';
+import { idsOfKind, processesOf, serverIds } from '../../model/scenario/processes.ts';
+import { DEFAULT_SETUP, type Setup } from '../../model/scenario/setup.ts';
+import type { ClerkNode, Node, ServerNode, World } from '../../model/world.ts';
 
 /** A put of `value` under `key` by a clerk. */
 export function put(key: string, value: string, requestId = 1, clientId = 'c1'): KvOp {
