@@ -10,7 +10,7 @@ wide.onchange = () => document.documentElement.toggleAttribute('data-fitted', em
 wide.onchange();
 
 // The theme: in a frame `?embed=dark` or `?embed=light`, otherwise what the reader has chosen. The page reads and writes the same
-// preferences in src/ui/store/preferences.ts.
+// preferences in src/ui/store/saved/preferences.ts.
 try {
   const { theme } =
     embed === null ? JSON.parse(localStorage.getItem('raft-playground.preferences') ?? '{}') : { theme: embed };

@@ -16,7 +16,7 @@ import { cacheQuestionTexts, firstTranslation, loadAllTexts } from './ui/firstVi
 import { App } from './ui/frame/App.tsx';
 import { isLoadFailure } from './ui/lazy/lazyView.ts';
 import { loadFailedNotice, notify } from './ui/session/notices.ts';
-import { readStorage, STORAGE_KEYS } from './ui/store/storage.ts';
+import { readStorage, STORAGE_KEYS } from './ui/store/saved/storage.ts';
 import { pageStore } from './ui/store/store.ts';
 
 const root = document.getElementById('root');
@@ -45,7 +45,7 @@ pageStore.subscribe(({ world, step, shownAt }) => {
   root.dataset.tick = String(Math.floor(shownAt));
 });
 
-const preferences = import('./ui/store/preferences.ts').then(({ watchPreferences }) => watchPreferences());
+const preferences = import('./ui/store/saved/preferences.ts').then(({ watchPreferences }) => watchPreferences());
 void applyLanguage(initialLanguage(), firstTranslation).then(async (isLanguageLoaded) => {
   createRoot(root).render(<App />);
   if (readStorage(STORAGE_KEYS.preferences) !== null) await preferences.catch(() => {}); // wait, so that the first run starts at the saved speed

@@ -6,7 +6,7 @@ import {
   RELEASE_1_0,
   SECOND_RELEASE,
   UNFINISHED,
-} from '../../src/ui/store/releases.fixture.ts';
+} from '../../src/ui/store/saved/releases.fixture.ts';
 import { axeViolations } from '../support/axe.ts';
 import { expect, fileWith, playgroundOn, rewrite, test } from '../support/fixtures.ts';
 

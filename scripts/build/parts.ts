@@ -5,16 +5,16 @@ import type { PartId } from '../../src/ui/firstVisit/plan.ts';
 
 /** The modules that start each part, by the ends of their paths. A part also has all that they import statically. */
 export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
-  screen: ['store/preferences.ts', 'actions/Keys.tsx', 'stage/Stage.tsx'],
+  screen: ['store/saved/preferences.ts', 'actions/Keys.tsx', 'stage/Stage.tsx'],
   captions: ['captions/situation.ts'],
   learn: ['learn/Learn.tsx', 'logs/board/LogBoard.tsx'],
   engine: ['src/worker/thread.ts'],
   verdicts: ['stage/verdicts/Verdicts.tsx', 'logs/Decisions.tsx', 'announcer/RunAnnouncer.tsx'],
   answer: ['learn/AnswerPage.tsx', 'worker/clip.ts'],
   links: ['app/permalink.ts', 'ui/frame/PhonePanels.tsx'],
-  visits: ['app/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts'],
+  visits: ['app/history/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts'],
   lessons: ['lessons/bookmark.ts', 'lessons/openLesson.ts'],
-  embed: ['app/embed.ts', 'embed/FullPageLink.tsx', 'workers/workersWithoutOrigin.ts'],
+  embed: ['app/embed/embed.ts', 'embed/FullPageLink.tsx', 'workers/workersWithoutOrigin.ts'],
   play: [
     'timeline/Timeline.tsx',
     'tools/ClusterToolbar.tsx',
@@ -56,7 +56,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'ui/lessons/oneClick.ts',
     'ui/lessons/rewind.ts',
     'ui/lessons/runToStop.ts',
-    'ui/store/preferences.ts',
+    'ui/store/saved/preferences.ts',
     'ui/store/problem.ts',
     'ui/widgets/story/Notes.tsx',
   ],
@@ -86,7 +86,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
   parse: ['src/scenario/parse.ts', 'src/scenario/sourceText.ts'],
   permalink: ['app/permalink.ts', 'store/phoneDetails.ts', 'store/storyPlace.ts'],
   // What the page starts once a link is shown.
-  visits: ['app/visits.ts', 'lessons/firstTries.ts'],
+  visits: ['app/history/visits.ts', 'lessons/firstTries.ts'],
   // These come last, so that a shared lesson doesn't load them for a module that they share with links.
   play: PARTS.play,
   details: PARTS.details,

@@ -1,4 +1,4 @@
-import { type DroppedFile, filesInFolders } from '../../ui/app/droppedFolders.ts';
+import { type DroppedFile, filesInFolders } from '../../ui/app/files/droppedFolders.ts';
 
 /** Names such as `etcd.log`, `m1.txt`, `vault.log.2.gz` and `syslog`. A member's data files are too large to read in vain. */
 const LOG_NAME = /^[^.].*\.(?:log|out|txt|jsonl?|gz)\b|^(?:syslog|messages)\b/i;

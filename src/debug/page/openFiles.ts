@@ -1,7 +1,7 @@
 // Opens a file of any kind in the Debug area: a recording, a cluster's logs, a user's tests, source code, or a file of the playground.
 
 import { showDebugStart } from '../../ui/app/debugArea.ts';
-import { openPlaygroundFile } from '../../ui/app/openFile.ts';
+import { openPlaygroundFile } from '../../ui/app/files/openFile.ts';
 import { pageStore } from '../../ui/store/store.ts';
 import type { FieldCorrections } from '../recording/recording.ts';
 import { isWasmFile, openWasmTests } from '../wasm/views/wasmTests.ts';

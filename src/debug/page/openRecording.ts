@@ -1,6 +1,6 @@
 // The page's recordings.
 
-import { keepLogs } from '../../ui/app/keptLogs.ts';
+import { keepLogs } from '../../ui/app/history/keptLogs.ts';
 import { session } from '../../ui/app/pageSession.ts';
 import { selectLogsReport } from '../../ui/store/selectors.ts';
 import { pageStore } from '../../ui/store/store.ts';

@@ -2,7 +2,7 @@
 // they never get into a link, the browser's storage or an export.
 
 import { createStore } from 'zustand/vanilla';
-import { filesInFolders } from '../../ui/app/droppedFolders.ts';
+import { filesInFolders } from '../../ui/app/files/droppedFolders.ts';
 import { type FoundLine, locateSourceLine, MAX_SOURCE_BYTES, splitSourceLines } from '../codePaths/sourceLines.ts';
 import type { SourceLocation } from '../recording/sourceLocation.ts';
 

@@ -5,7 +5,7 @@ import { createKeybindingsHandler } from 'tinykeys';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import { t } from '../../translations/translate.ts';
 import { announce } from '../announcer/announce.ts';
-import { pendingNavigation } from '../app/navigationQueue.ts';
+import { pendingNavigation } from '../app/history/navigationQueue.ts';
 import { session } from '../app/pageSession.ts';
 import { focusSource } from '../browser/focusSource.ts';
 import { isComposing } from '../browser/isComposing.ts';

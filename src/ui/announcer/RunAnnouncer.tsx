@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { loadBugTitles } from '../../wording/bugs/loadBugTitles.ts';
-import { pendingNavigation } from '../app/navigationQueue.ts';
+import { pendingNavigation } from '../app/history/navigationQueue.ts';
 import { session } from '../app/pageSession.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { pageStore } from '../store/store.ts';

@@ -1,11 +1,11 @@
 // Switches between the page's areas (Learn, Play, ...). Each area's run is saved and restored on return.
 
 import { type AreaId, areaHasRun, type TestTabId } from '../store/areas.ts';
+import { saveStartArea } from '../store/saved/storage.ts';
 import { asReplayOf, replayedSheet, screenInArea, screenWithoutSheet } from '../store/screen.ts';
 import { selectArea, selectIsSheetOpen } from '../store/selectors.ts';
-import { saveStartArea } from '../store/storage.ts';
 import { pageStore } from '../store/store.ts';
-import { queueNavigation } from './navigationQueue.ts';
+import { queueNavigation } from './history/navigationQueue.ts';
 import { session } from './pageSession.ts';
 
 export const openArea = (area: AreaId): Promise<void> => queueNavigation(() => switchTo(area));
@@ -22,7 +22,7 @@ async function switchTo(area: AreaId): Promise<void> {
     ? { screen: asReplayOf(screen, replayedSheet(state.screen)) }
     : { screen, selection: null };
   pageStore.setState({ ...view, notices: [], fault: null });
-  if (needsOtherRun) await (await import('./areaRuns.ts')).openKeptRun(area);
+  if (needsOtherRun) await (await import('./history/areaRuns.ts')).openKeptRun(area);
 }
 
 export function openTests(testTab: TestTabId): Promise<void> {

@@ -8,8 +8,8 @@ import { setTranslation } from '../../translations/translate.ts';
 import { readerLanguage } from '../firstVisit/reader.ts';
 import { loadFailedNotice, notify } from '../session/notices.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { updateSaved } from '../store/saved.ts';
-import { STORAGE_KEYS } from '../store/storage.ts';
+import { updateSaved } from '../store/saved/saved.ts';
+import { STORAGE_KEYS } from '../store/saved/storage.ts';
 import { pageStore } from '../store/store.ts';
 
 export function initialLanguage(): Language {

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { varying } from '../../translations/scenarioText.ts';
 import type { AreaId } from '../store/areas.ts';
-import { readStorage, STORAGE_KEYS } from '../store/storage.ts';
+import { readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
 import { BLANK_SCENARIO } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { FIRST_LESSON } from './firstScenario.ts';

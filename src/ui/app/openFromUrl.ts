@@ -6,7 +6,7 @@ import { DEBUG_PARTS } from '../debugParts.ts';
 import { isReload } from '../firstVisit/reader.ts';
 import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { readStartArea, readStorage, STORAGE_KEYS } from '../store/storage.ts';
+import { readStartArea, readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
@@ -52,7 +52,7 @@ async function openHome(): Promise<void> {
   const area = home();
   const isKept = area === 'play' && isReload() && readStorage(STORAGE_KEYS.left(area)) !== null;
   if (!isKept || pageStore.getState().world !== null) return openDefaultRun(area);
-  await (await import('./areaRuns.ts')).openKeptRun(area);
+  await (await import('./history/areaRuns.ts')).openKeptRun(area);
 }
 
 function showLinkError({ message, text, offersReload = false }: LinkError): void {
@@ -70,6 +70,6 @@ function showLinkError({ message, text, offersReload = false }: LinkError): void
 
 /** Opens a link's scenario text in the editor. A notice offers to restore the previous draft. */
 async function editLink(text: string): Promise<void> {
-  const [{ openAsDraft }] = await Promise.all([import('./replacedDraft.ts'), openDefaultRun('play')]);
+  const [{ openAsDraft }] = await Promise.all([import('./work/replacedDraft.ts'), openDefaultRun('play')]);
   openAsDraft(text, t`The link’s text has replaced your draft`);
 }

@@ -1,7 +1,7 @@
 // Opens the lesson editor. The editor stays open while the current run is its preview; loading another run closes it.
 
 import { ownRunOf, runBeforeEditor } from '../lessons/ownRun.ts';
-import { replaceLessonDraft } from '../store/lessonDraft.ts';
+import { replaceLessonDraft } from '../store/saved/lessonDraft.ts';
 import { screenOfArea } from '../store/screen.ts';
 import { BLANK_SCENARIO, pageStore } from '../store/store.ts';
 import { setPresenting } from '../store/view.ts';

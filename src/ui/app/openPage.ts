@@ -1,21 +1,21 @@
 // Starts the page: it shows the run of the URL, or the run before a reload.
 import { isReload, navigationType } from '../firstVisit/reader.ts';
 import { watchLinearizability } from '../session/historyVerdict.ts';
-import { watchDraft } from '../store/draft.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { readPresentedArea, repairHistoryEntry, replaceUrlFragment } from '../store/storage.ts';
+import { watchDraft } from '../store/saved/draft.ts';
+import { readPresentedArea, repairHistoryEntry, replaceUrlFragment } from '../store/saved/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { setPresenting, showArea, watchPresentation } from '../store/view.ts';
-import { watchFileDrops } from './fileDrops.ts';
+import { watchFileDrops } from './files/fileDrops.ts';
 import { openFirstUrl } from './openFromUrl.ts';
 import { backgroundEngine } from './pageSession.ts';
-import { watchUnsavedWork } from './unsavedWork.ts';
+import { watchUnsavedWork } from './work/unsavedWork.ts';
 
 /** Calls `onShown` as soon as the store has what the address names. */
 export async function openPage(onShown: () => void): Promise<void> {
   repairHistoryEntry(navigationType() === 'reload');
   if (origin === 'null') (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
-  const frame = isEmbedded ? await import('./embed.ts') : null;
+  const frame = isEmbedded ? await import('./embed/embed.ts') : null;
   frame?.showLessonsOnly();
   watchPresentation();
   watchLinearizability(pageStore, backgroundEngine.judge);
@@ -27,7 +27,7 @@ export async function openPage(onShown: () => void): Promise<void> {
   // Not `hashchange`: going back between two visits of the plain page doesn't change the hash.
   addEventListener('popstate', async ({ state }) => {
     const { hash } = location;
-    const [visits] = await Promise.all([import('./visits.ts'), isPlain && opening]);
+    const [visits] = await Promise.all([import('./history/visits.ts'), isPlain && opening]);
     // The default run clears the fragment when it has loaded, which may have been just now.
     if (state === null && hash !== '' && location.hash === '') replaceUrlFragment(hash);
     await visits.handlePopState(state);
@@ -41,11 +41,11 @@ export async function openPage(onShown: () => void): Promise<void> {
   onShown();
   frame?.connectToParentPage();
   void import('../lessons/firstTries.ts').then(({ watchFirstTries }) => watchFirstTries(pageStore));
-  (await import('./visits.ts')).watchVisits();
+  (await import('./history/visits.ts')).watchVisits();
 }
 
 async function openAddress(): Promise<void> {
-  const visits = isReload() ? await import('./visits.ts') : null;
+  const visits = isReload() ? await import('./history/visits.ts') : null;
   if (!visits || !(await visits.resumeVisit())) await openFirstUrl();
   visits?.warnIfResumedOld();
 }

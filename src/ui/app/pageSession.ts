@@ -8,7 +8,7 @@ import { loadTextsOfScenario } from '../firstVisit/texts.ts';
 import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
 import { revealStep } from '../session/revealStep.ts';
 import { createSession } from '../session/session.ts';
-import { replaceUrlFragment } from '../store/storage.ts';
+import { replaceUrlFragment } from '../store/saved/storage.ts';
 import { pageStore } from '../store/store.ts';
 import { createBackgroundEngine } from '../workers/background.ts';
 import { createEngineConnection } from '../workers/remote.ts';

@@ -38,7 +38,8 @@ import type { AreaId } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { decodeSelection, encodeSelection } from '../store/linkSelection.ts';
 import { selectHasDetails } from '../store/phoneDetails.ts';
-import { REPLACED_RUN_KEY, readBackups } from '../store/saved.ts';
+import { REPLACED_RUN_KEY, readBackups } from '../store/saved/saved.ts';
+import { playgroundUrl } from '../store/saved/storage.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import {
   selectAnnotations,
@@ -49,13 +50,12 @@ import {
 } from '../store/selectors.ts';
 import { countCommandsDone, isNote, notesAtMoment, selectCommandsJson } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
-import { playgroundUrl } from '../store/storage.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
 import { setSheet, showArea, withTab } from '../store/view.ts';
 import { upToWidth } from '../theme/sizes.ts';
-import { unpackTexts } from './savedTexts.ts';
-import type { Visit } from './savedVisit.ts';
+import { unpackTexts } from './history/savedTexts.ts';
+import type { Visit } from './history/savedVisit.ts';
 
 /** Returns a link to the current moment or lesson stop. Call `session.fingerprint()` first to include the fingerprint. */
 export function currentLink(state: PageState): Link {

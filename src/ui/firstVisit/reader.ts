@@ -3,7 +3,7 @@ import { languageInUrl } from '../../links/linkLanguage.ts';
 import { languageOfStaticPage } from '../../links/staticPages.ts';
 import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import { type Language, pickLanguage } from '../../translations/languages.ts';
-import { readStorage, STORAGE_KEYS } from '../store/storage.ts';
+import { readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
 
 /** The language that the page at this path opens in. */
 export function readerLanguage(path: string = location.pathname): Language {

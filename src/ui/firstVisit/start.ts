@@ -2,7 +2,7 @@
 // it after the style sheets have arrived, so these downloads don't delay the poster.
 
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
-import { readStartArea, readStorage, STORAGE_KEYS } from '../store/storage.ts';
+import { readStartArea, readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
 import type { PageData } from './bootData.ts';
 import { downloadOrder, type Manifest, type PageContents, type PartId, planVisit } from './plan.ts';
 import { showPoster } from './poster.ts';

@@ -4,7 +4,7 @@ import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { DEFAULT_LINK_VIEW, revisionOf } from '../../links/link.ts';
 import { isCurrentLink, upgradeLink } from '../../links/linkTarget.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
-import { type LessonBookmark, saveLessonProgress } from '../store/progress.ts';
+import { type LessonBookmark, saveLessonProgress } from '../store/saved/progress.ts';
 import type { PageState } from '../store/store.ts';
 import { isQuizPassed, questionResults } from './firstTries.ts';
 import { currentLessonId } from './route.ts';

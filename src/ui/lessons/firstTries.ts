@@ -5,7 +5,7 @@ import { countStops, type LessonTask, lessonTasks } from '../../model/scenario/d
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
-import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/attempts.ts';
+import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
 import { selectRewoundFrom } from './rewind.ts';

@@ -9,7 +9,7 @@ import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { fetchJobData, session } from '../app/pageSession.ts';
 import { createSession } from '../session/session.ts';
 import { isEmbedded } from '../store/embedded.ts';
-import { readLessonProgress } from '../store/progress.ts';
+import { readLessonProgress } from '../store/saved/progress.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { createPageStore, NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';

@@ -3,7 +3,7 @@ import { builtInScenario } from '../../content/builtInScenario.ts';
 import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
 import { namedQuiz } from '../../links/namedQuiz.ts';
 import { lessonTasks } from '../../model/scenario/director.ts';
-import { readAttempts } from '../store/attempts.ts';
+import { readAttempts } from '../store/saved/attempts.ts';
 import { openTasks } from './firstTries.ts';
 
 /** Returns the quiz's text and the stop to go on at. Only the latest attempt can be under way, in its own edition. */

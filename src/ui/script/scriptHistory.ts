@@ -11,7 +11,7 @@ import { selectIsSourceHidden } from '../lessons/hiddenSource.ts';
 import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
-import { addBackups, deleteBackup } from '../store/saved.ts';
+import { addBackups, deleteBackup } from '../store/saved/saved.ts';
 import { selectAnnotations, selectArea, selectUserCommands, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { currentVersion, type RunPlace, type TextEdit, type TextHistory } from '../store/texts.ts';

@@ -1,9 +1,9 @@
 // Tracks which user-written rule code may run: code written here, or approved by the user. A link alone never runs code.
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { userRulesIn } from '../../model/scenario/walkScript.ts';
-import { readSaved, updateSaved } from '../store/saved.ts';
-import { stringItems } from '../store/savedFormat.ts';
-import { STORAGE_KEYS } from '../store/storage.ts';
+import { readSaved, updateSaved } from '../store/saved/saved.ts';
+import { stringItems } from '../store/saved/savedFormat.ts';
+import { STORAGE_KEYS } from '../store/saved/storage.ts';
 
 /** The approved code texts. Approval lasts until the browser tab is closed. */
 const allowed = new Set<string>(stringItems(readSaved(STORAGE_KEYS.allowedCode).codes));

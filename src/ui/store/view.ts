@@ -4,6 +4,7 @@ import type { Sheet } from '../../model/drawing/sheet.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import type { AreaId } from './areas.ts';
 import { selectHasProblem } from './problem.ts';
+import { savePresentedArea } from './saved/storage.ts';
 import type { Screen } from './screen.ts';
 import {
   areaOfScreen,
@@ -14,7 +15,6 @@ import {
   withoutPresentation,
 } from './screen.ts';
 import { selectIsPresenting, selectIsSheetOpen } from './selectors.ts';
-import { savePresentedArea } from './storage.ts';
 import {
   type DialogId,
   type HoverTarget,

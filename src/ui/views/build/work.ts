@@ -17,8 +17,8 @@ import { count, sentences } from '../../../wording/text/richText.ts';
 import { backgroundEngine } from '../../app/pageSession.ts';
 import { allowCode } from '../../session/ownCode.ts';
 import { type LabFailure, labFailureOf, labFailureText } from '../../sideRuns/labResults.ts';
-import { readExercises, saveExercises } from '../../store/exercises.ts';
-import { STORAGE_KEYS, watchStorageKey } from '../../store/storage.ts';
+import { readExercises, saveExercises } from '../../store/saved/exercises.ts';
+import { STORAGE_KEYS, watchStorageKey } from '../../store/saved/storage.ts';
 import { pageStore } from '../../store/store.ts';
 import { previewCorrectCode, previewPaperRule, previewWrongCode } from './preview.ts';
 

@@ -11,7 +11,7 @@ import { impossibleText, serverName } from '../../../wording/drawing/impossible.
 import { DRAW_LESSON_ACTION } from '../../actions/pageActions.ts';
 import { useAnnouncedContent } from '../../announcer/useAnnouncedContent.ts';
 import { openPractice } from '../../app/openSheet.ts';
-import { readLessonProgress, saveLessonProgress } from '../../store/progress.ts';
+import { readLessonProgress, saveLessonProgress } from '../../store/saved/progress.ts';
 import { setSheet } from '../../store/view.ts';
 import { CandidacyRemark, Election, ReplayButton } from './Answers.tsx';
 import { Board } from './Board.tsx';

@@ -11,7 +11,7 @@ import { NEXT_BREAKPOINT_ACTION, PREVIOUS_BREAKPOINT_ACTION } from '../../action
 import { lineBreakpoint, lineOfBreakpoint, toggleBreakpoint } from '../../actions/breakpoints.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { announce } from '../../announcer/announce.ts';
-import { offerReplacedDraft } from '../../app/replacedDraft.ts';
+import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
@@ -23,7 +23,7 @@ import { lastScriptLine, movedLine } from '../../script/textChanges.ts';
 import { cursorAfterMove, type Typing } from '../../script/textHistory.ts';
 import { neighbourVisit, visitAt, visitsToShow } from '../../script/visits.ts';
 import { lineWaitedAt, selectCurrentScriptLine } from '../../store/currentLine.ts';
-import { discardScenarioDraft, replaceScenarioDraft } from '../../store/draft.ts';
+import { discardScenarioDraft, replaceScenarioDraft } from '../../store/saved/draft.ts';
 import { selectAnnotations, selectBreakpoints, selectIsStepOpen } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { editDraft } from '../../store/view.ts';

@@ -7,7 +7,13 @@ import type { HandInFile } from '../../../homework/classFiles.ts';
 import { gradesCsv } from '../../../homework/gradeTable.ts';
 import { t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
-import { closeGrading, gradeAgainst, gradeDroppedFiles, gradingStore, removeGradedFile } from '../../app/grading.ts';
+import {
+  closeGrading,
+  gradeAgainst,
+  gradeDroppedFiles,
+  gradingStore,
+  removeGradedFile,
+} from '../../app/files/grading.ts';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { GradesView } from './GradesView.tsx';
 import './homework.css';

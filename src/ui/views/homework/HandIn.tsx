@@ -8,7 +8,7 @@ import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { attemptAt, countDone } from '../../lessons/firstTries.ts';
-import { readExercises } from '../../store/exercises.ts';
+import { readExercises } from '../../store/saved/exercises.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';

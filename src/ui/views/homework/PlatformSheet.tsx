@@ -7,7 +7,7 @@ import type { Grades } from '../../../homework/grade.ts';
 import { notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
-import { chooseSheet, gradingStore } from '../../app/grading.ts';
+import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
 
 const HOW_TO_EXPORT = {
   Canvas: later`Export the gradebook in Canvas, and choose that file. You get it back with the grades, ready to import.`,

@@ -9,8 +9,8 @@ import { endOf } from '../../answers/schedule.ts';
 import { backgroundEngine } from '../../app/pageSession.ts';
 import { prefersReducedMotion } from '../../browser/useMedia.ts';
 import { isEmbedded } from '../../store/embedded.ts';
+import { hasEarlierHistoryEntry } from '../../store/saved/storage.ts';
 import { selectHover, selectOpenSheet } from '../../store/selectors.ts';
-import { hasEarlierHistoryEntry } from '../../store/storage.ts';
 import { pageStore, StoreContext, usePage } from '../../store/store.ts';
 import { AnswerScreen } from './AnswerScreen.tsx';
 

@@ -28,7 +28,7 @@ import { openLesson } from '../../lessons/openLesson.ts';
 import { currentLessonId, lessonIdsOfPath, pathOfLesson } from '../../lessons/route.ts';
 import type { AreaId } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
-import { readLessonProgress } from '../../store/progress.ts';
+import { readLessonProgress } from '../../store/saved/progress.ts';
 import { selectScenario } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';

@@ -13,7 +13,7 @@ import { runAction } from '../../actions/action.ts';
 import { DRAW_LESSON_ACTION, DRAW_LOGS_ACTION, PRACTICE_ACTION } from '../../actions/pageActions.ts';
 import { openLesson } from '../../lessons/openLesson.ts';
 import { currentLessonId } from '../../lessons/route.ts';
-import { readLessonProgress } from '../../store/progress.ts';
+import { readLessonProgress } from '../../store/saved/progress.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';

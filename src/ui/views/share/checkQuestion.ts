@@ -4,7 +4,7 @@ import { SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
 import { t } from '../../../translations/translate.ts';
 import type { OwnQuestion } from '../../lessons/lessonOfRun.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
-import { asOneLine } from '../../store/questionDrafts.ts';
+import { asOneLine } from '../../store/saved/questionDrafts.ts';
 import type { TypedQuestion } from './questionDraft.ts';
 
 export interface QuestionProblem {

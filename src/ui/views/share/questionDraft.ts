@@ -14,7 +14,7 @@ import {
   type QuestionDraft,
   readQuestionDrafts,
   storeQuestionDraft,
-} from '../../store/questionDrafts.ts';
+} from '../../store/saved/questionDrafts.ts';
 import type { PageState, PageStore } from '../../store/store.ts';
 import type { TextHistory } from '../../store/texts.ts';
 

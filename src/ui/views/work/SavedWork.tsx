@@ -7,23 +7,29 @@ import { USER_RULE_IDS } from '../../../model/raft/userRule.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
-import { linkToPlayRun } from '../../app/playRun.ts';
-import { loadWorkFile, restoreBackup, ruleOfBackup, saveWorkToFile, workImportStore } from '../../app/savedWork.ts';
-import { storageFailedText } from '../../app/unsavedWork.ts';
+import { linkToPlayRun } from '../../app/history/playRun.ts';
+import {
+  loadWorkFile,
+  restoreBackup,
+  ruleOfBackup,
+  saveWorkToFile,
+  workImportStore,
+} from '../../app/work/savedWork.ts';
+import { storageFailedText } from '../../app/work/unsavedWork.ts';
 import { useFilePicker } from '../../browser/useFilePicker.ts';
-import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/lessonDraft.ts';
+import { LESSON_DRAFT_KEY, QUESTION_KEY } from '../../store/saved/lessonDraft.ts';
 import {
   deleteQuestion,
   QUESTION_DRAFT_KEY,
   type QuestionDraft,
   questionText,
   unfinishedQuestions,
-} from '../../store/questionDrafts.ts';
-import { type Backup, makeRoom, REPLACED_RUN_KEY, RUN_KEY } from '../../store/saved.ts';
-import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/storage.ts';
+} from '../../store/saved/questionDrafts.ts';
+import { type Backup, makeRoom, REPLACED_RUN_KEY, RUN_KEY } from '../../store/saved/saved.ts';
+import { isUnsaved, STORAGE_KEYS, TYPED_WORK_KEYS, watchStorageKey } from '../../store/saved/storage.ts';
+import { readSavedWork } from '../../store/saved/workFile.ts';
 import { pageStore } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
-import { readSavedWork } from '../../store/workFile.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { describeRun } from './describeRun.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { QUESTION_LINKS_1_0 } from '../../store/releases.fixture.ts';
+import { QUESTION_LINKS_1_0 } from '../../store/saved/releases.fixture.ts';
 import { describeRun } from './describeRun.ts';
 
 it('shows a run’s text, but none of a link for students or a damaged link', () => {

@@ -6,7 +6,7 @@ import { actionCommands } from '../../../model/scenario/walkScript.ts';
 import { withSolution } from '../../../scenario/solveLines.ts';
 import { t } from '../../../translations/translate.ts';
 import { winAt, winStore } from '../../lessons/puzzleWin.ts';
-import { saveLessonDraft } from '../../store/lessonDraft.ts';
+import { saveLessonDraft } from '../../store/saved/lessonDraft.ts';
 import { selectUserCommands } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { Button } from '../../widgets/Button.tsx';

@@ -7,11 +7,11 @@ import { lessonSnippets, lessonTemplate } from '../../../content/lessons/templat
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
-import { readScenarioFile } from '../../app/scenarioFile.ts';
+import { readScenarioFile } from '../../app/files/scenarioFile.ts';
 import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { lessonOfNotes } from '../../lessons/lessonOfRun.ts';
 import { flattenPlayedRun, type OwnRun, runBeforeEditor } from '../../lessons/ownRun.ts';
-import { replaceLessonDraft, saveLessonDraft } from '../../store/lessonDraft.ts';
+import { replaceLessonDraft, saveLessonDraft } from '../../store/saved/lessonDraft.ts';
 import { Button } from '../../widgets/Button.tsx';
 import type { CodeEditorHandle } from '../../widgets/editor/CodeEditor.tsx';
 import { appendLessonPart } from './lessonText.ts';

@@ -1,0 +1,31 @@
+// Keeps the address bar a link to what is shown, without adding to the browser's history.
+import { replaceUrlFragment } from '../../store/saved/storage.ts';
+import { pageStore } from '../../store/store.ts';
+import { addressFragment } from './address.ts';
+
+/** The least time between two updates. Safari, the strictest browser, has allowed as few as 100 in 30 s. */
+const UPDATE_INTERVAL_MS = 400;
+
+/** Starts the updates, and returns a function that asks for one. None is made while `mayUpdate` is false. */
+export function watchAddressBar(mayUpdate: () => boolean): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function update(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    const state = pageStore.getState();
+    // The address stays while the page says what is wrong with it, or asks about its code.
+    if (!mayUpdate() || state.fault !== null || state.dialog === 'code') return;
+    replaceUrlFragment(addressFragment(state));
+  }
+
+  function schedule(): void {
+    timer ??= setTimeout(update, UPDATE_INTERVAL_MS);
+  }
+
+  pageStore.subscribe(schedule);
+  // The user may be on the way to the address bar.
+  addEventListener('blur', () => timer !== undefined && update());
+  schedule();
+  return schedule;
+}

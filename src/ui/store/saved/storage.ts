@@ -1,0 +1,172 @@
+// The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/formats.md lists the keys. A
+// released key never changes.
+import { AREA_IDS, type AreaId } from '../areas.ts';
+
+/** A key in localStorage or sessionStorage. */
+export interface StorageKey {
+  readonly key: string;
+  readonly where: 'localStorage' | 'sessionStorage';
+}
+
+const localKey = (name: string): StorageKey => ({ key: `raft-playground.${name}`, where: 'localStorage' });
+const sessionKey = (name: string): StorageKey => ({ key: `raft-playground.${name}`, where: 'sessionStorage' });
+
+export const STORAGE_KEYS = {
+  /** public/early.js reads the theme from this key before the page is drawn. */
+  preferences: localKey('preferences'),
+  lessons: localKey('lessons'),
+  attempts: localKey('attempts'),
+  exercises: localKey('exercises'),
+  draft: localKey('draft'),
+  lessonDraft: localKey('lesson-draft'),
+  questions: localKey('questions'),
+  copies: localKey('copies'),
+  home: localKey('home'),
+  /** react-resizable-panels chooses the key and the format. */
+  layout: (key: string): StorageKey => ({ key, where: 'localStorage' }),
+  presented: sessionKey('presented'),
+  allowedCode: sessionKey('allowed-code'),
+  /** The number of the history entry that was shown when the page was unloaded. */
+  unloadedEntry: sessionKey('unloaded-entry'),
+  /** The number of the last history entry that the page has added in this tab. */
+  lastEntry: sessionKey('last-entry'),
+  visit: (entry: number): StorageKey => sessionKey(`visit.${entry}`),
+  /** The run of an area that the reader has left. */
+  left: (area: AreaId): StorageKey => sessionKey(`left.${area}`),
+  /** Only the first release wrote this key. */
+  firstRun: sessionKey('run'),
+} as const;
+
+/** The keys of what the user has typed. */
+export const TYPED_WORK_KEYS: readonly StorageKey[] = [
+  STORAGE_KEYS.exercises,
+  STORAGE_KEYS.draft,
+  STORAGE_KEYS.lessonDraft,
+  STORAGE_KEYS.questions,
+  STORAGE_KEYS.copies,
+];
+
+/** Values that the browser refused to store, by key. They stay in memory, so that the user can still export them. */
+const unsaved = new Map<string, string | null>();
+
+const watchers = new Set<(key: string) => void>();
+
+export const isUnsaved = ({ key }: StorageKey): boolean => unsaved.has(key);
+
+/** Returns null if nothing is saved, or if the browser blocks storage (a private window, a sandboxed iframe). */
+export const readStorage = (slot: StorageKey): string | null =>
+  isUnsaved(slot) ? (unsaved.get(slot.key) ?? null) : readBrowserStorage(slot);
+
+/** Returns what a reload would find, without the values that are only in memory. */
+export function readBrowserStorage({ key, where }: StorageKey): string | null {
+  try {
+    return globalThis[where].getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+/** The keys of the runs that this tab has stored: those of its history entries, oldest first, and then those of left areas. */
+export function storedVisitKeys(): StorageKey[] {
+  try {
+    const keys = Array.from({ length: sessionStorage.length }, (_, index) => sessionStorage.key(index) ?? '');
+    const entries = keys.flatMap((key) => /^raft-playground\.visit\.(\d+)$/.exec(key)?.[1] ?? []).map(Number);
+    const areas = AREA_IDS.map((id) => STORAGE_KEYS.left(id)).filter(({ key }) => keys.includes(key));
+    return [...entries.toSorted((a, b) => a - b).map(STORAGE_KEYS.visit), ...areas];
+  } catch {
+    return [];
+  }
+}
+
+/** Saves a text in this browser, or deletes it (null). */
+export function writeStorage(slot: StorageKey, text: string | null): void {
+  const { key, where } = slot;
+  try {
+    if (text === null) globalThis[where].removeItem(key);
+    else globalThis[where].setItem(key, text);
+    unsaved.delete(key);
+  } catch {
+    unsaved.set(key, text); // The storage is forbidden, or full.
+  }
+  for (const watcher of watchers) watcher(key);
+}
+
+/** Like `writeStorage`, but keeps the text only in memory and leaves the browser's storage unchanged. */
+export function writeMemoryOnly({ key }: StorageKey, text: string | null): void {
+  unsaved.set(key, text);
+  for (const watcher of watchers) watcher(key);
+}
+
+/** Calls `listener` whenever any browser tab may have changed the key's value. Returns an unsubscribe function. */
+export function watchStorageKey({ key }: StorageKey, listener: () => void): () => void {
+  const watcher = (changed: string) => changed === key && listener();
+  const inOtherTab = (event: StorageEvent) => watcher(event.key ?? key); // A null key means that the whole storage was cleared.
+  // A page restored from the back/forward cache has missed the storage events.
+  const onReturn = (event: PageTransitionEvent) => event.persisted && listener();
+  watchers.add(watcher);
+  addEventListener('storage', inOtherTab);
+  addEventListener('pageshow', onReturn);
+  return () => {
+    watchers.delete(watcher);
+    removeEventListener('storage', inOtherTab);
+    removeEventListener('pageshow', onReturn);
+  };
+}
+
+/** Returns the number stored in a browser history entry's state, or null. */
+export function historyEntryNumber(state: unknown = history.state): number | null {
+  return typeof state === 'object' && state !== null && 'entry' in state && typeof state.entry === 'number'
+    ? state.entry
+    : null;
+}
+
+/** Whether Back stays in this document. */
+export const hasEarlierHistoryEntry = (): boolean => Boolean(historyEntryNumber()) && !history.state.isFirst;
+
+/**
+ * Call this once, when the page starts. Chromium drops an entry's number if the address changes while a reload is on its way,
+ * and loads the address from before. This puts the number back.
+ */
+export function repairHistoryEntry(isReload: boolean): void {
+  const unloaded = readStorage(STORAGE_KEYS.unloadedEntry);
+  if (unloaded === null) return;
+  writeStorage(STORAGE_KEYS.unloadedEntry, null);
+  if (isReload && historyEntryNumber() === null) markHistoryEntry(Number(unloaded), 'replaceState');
+}
+
+/** The playground's address, without query and fragment. The page of a question or lesson names it in `<base>`. */
+export const playgroundUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
+
+const plainUrl = (): string => playgroundUrl() + location.search;
+
+/** Stores a number in the current history entry, or pushes a new entry without the URL's fragment. */
+export function markHistoryEntry(entry: number, how: 'replaceState' | 'pushState', isFirst = false): void {
+  try {
+    history[how]({ entry, isFirst }, '', how === 'pushState' ? plainUrl() : undefined);
+  } catch {
+    // A sandboxed iframe may not change the history.
+  }
+}
+
+/** Changes the URL's fragment, without a new history entry. `fragment` begins with `#`, or is empty. */
+export function replaceUrlFragment(fragment: string): void {
+  if (location.href === plainUrl() + fragment) return;
+  try {
+    history.replaceState(history.state, '', plainUrl() + fragment);
+  } catch {
+    // A sandboxed frame may not change its URL, and nobody sees it.
+  }
+}
+
+/** The area that a visit without a link begins in: the one that the reader chose last. */
+export const readStartArea = (): 'learn' | 'play' => (readStorage(STORAGE_KEYS.home) === 'play' ? 'play' : 'learn');
+
+export function saveStartArea(area: AreaId): void {
+  if (area === 'learn' || area === 'play') writeStorage(STORAGE_KEYS.home, area);
+}
+
+/** Returns the area in which this browser tab's presentation began, or null if there is no presentation. */
+export const readPresentedArea = (): AreaId | null =>
+  AREA_IDS.find((id) => id === readStorage(STORAGE_KEYS.presented)) ?? null;
+
+export const savePresentedArea = (area: AreaId | null): void => writeStorage(STORAGE_KEYS.presented, area);
