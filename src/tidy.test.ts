@@ -7,18 +7,12 @@ import { describe, expect, it } from 'vitest';
 import { banRule } from '../scripts/tidy/bans.ts';
 import { circleRule } from '../scripts/tidy/circles.ts';
 import { docLinkRule } from '../scripts/tidy/docLinks.ts';
-import {
-  engineOrderRule,
-  layerRule,
-  pageThreadRule,
-  reactRootRule,
-  threadRule,
-  viewRule,
-} from '../scripts/tidy/layers.ts';
+import { engineOrderRule, layerRule, pageThreadRule, reactRootRule, threadRule } from '../scripts/tidy/layers.ts';
 import { proseRule } from '../scripts/tidy/prose.ts';
 import { deadFileRule, hostRule, lengthRule, nameRule, purposeRule } from '../scripts/tidy/shape.ts';
 import { readSource, type SourceFile } from '../scripts/tidy/source.ts';
 import { styleSizeRule } from '../scripts/tidy/styleSizes.ts';
+import { uiOrderRule } from '../scripts/tidy/uiOrder.ts';
 import { unmarkedRule } from '../scripts/tidy/unmarked.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -196,13 +190,28 @@ describe('the page', () => {
   });
 });
 
-describe('views', () => {
-  it('import no other view', () => expect(viewRule(repository)).toEqual([]));
+describe('the folders of the web app', () => {
+  it('import no higher layer, and no other view', () => expect(uiOrderRule(repository)).toEqual([]));
 
-  it('and what they share may not import views either', () => {
-    const complaints = viewRule(
+  it.each([
+    ['store/a.ts', "import '../widgets/a.ts';\nexport * from '../session/a.ts';", 2],
+    ['session/a.ts', "import type { A } from '../lessons/a.ts';\nimport('../app/history/a.ts');", 2],
+    ['theme/a.css', '@import "../views/a/a.css";', 1],
+    ['views/a/A.tsx', "import '../../frame/App.tsx';", 1],
+    ['app/a.ts', "import '../lessons/a.ts';\nimport '../store/a.ts';\nimport '../debugParts.ts';", 0],
+    ['store/a.test.ts', "import '../frame/App.tsx';", 0],
+    ['lazy/a.ts', "import type { A } from '../frame/A.tsx';\nexport const a = () => import('../views/a/A.tsx');", 0],
+    ['lazy/a.ts', "import { A } from '../views/a/A.tsx';", 1],
+    ['loose.ts', '', 1],
+    ['tests/a.ts', '', 1],
+  ])('judge %s with %j', (path, text, complaints) =>
+    expect(uiOrderRule(small({ [`src/ui/${path}`]: text }))).toHaveLength(complaints),
+  );
+
+  it('leave the views to the frame', () => {
+    const complaints = uiOrderRule(
       small({
-        'src/ui/frame/App.tsx': "import { A } from './views/a/A.tsx';",
+        'src/ui/frame/App.tsx': "import { A } from '../views/a/A.tsx';",
         'src/ui/views/a/A.tsx': "import './b.ts';\nimport '../b/b.ts';\nimport '../../widgets/c.ts';",
         'src/ui/views/b/B.tsx': "const A = lazy(() => import('../a/A.tsx'));",
         'src/ui/views/b/b.test.ts': "import '../a/A.tsx';",

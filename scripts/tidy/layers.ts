@@ -121,26 +121,6 @@ export function engineOrderRule(sources: readonly SourceFile[]): string[] {
   });
 }
 
-/** The folder of the page that a file belongs to, `views/stage` or `lib`; '' for the frame of the page, which holds the views. */
-function pagePart(path: string): string {
-  const [, , part = '', view = ''] = path.split('/');
-  if (part === 'views') return `views/${view}`;
-  return path.split('/').length > 3 && part !== 'frame' && part !== 'lazy' ? part : '';
-}
-
-/** Views know nothing of one another, and what they share knows nothing of them: only the frame of the page imports views. */
-export function viewRule(sources: readonly SourceFile[]): string[] {
-  return sources.flatMap(({ path, imports }) => {
-    const part = layerOf(path) === 'ui' && !isTest(path) ? pagePart(path) : '';
-    if (part === '') return [];
-    return imports.flatMap(({ to, line }) => {
-      const other = layerOf(to) === 'ui' ? pagePart(to) : '';
-      if (!other.startsWith('views/') || other === part) return [];
-      return [`${path}:${line}: imports ${to}, a view. Move what both need into src/ui/figures or src/ui/widgets.`];
-    });
-  });
-}
-
 /** Imports of a file that is a thread of its own: whoever imports it runs the thread beside himself. */
 export function threadRule(sources: readonly SourceFile[]): string[] {
   const own = sources.filter(({ path }) => !isTest(path));
