@@ -63,7 +63,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    // In kB. The largest file is the book that MapReduce jobs count, with 1,205 kB, and only a job loads it. e2e/loading/visitBytes.spec.ts has
+    // In kB. The largest file is the book that MapReduce jobs count, with 1,205 kB, and only a job loads it. e2e/support/visitBudgets.ts has
     // the budgets for what a first visit loads.
     chunkSizeWarningLimit: 1300,
     rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },

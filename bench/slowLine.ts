@@ -14,7 +14,6 @@ import { CONTENT_TYPES } from '../src/cli/page/pageServer.ts';
 const [ROUND_TRIP_MS, BYTES_PER_MS, PACKET_BYTES] = [150, 200, 8000];
 
 export interface Traffic {
-  bytes: number;
   requests: number;
   /** The most finished requests of which each began after the one before had ended. */
   chain: number;
@@ -34,7 +33,7 @@ export async function serveSlowly(folder: string): Promise<SlowLine> {
   const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout -';
   const pem = execFileSync('openssl', request.split(' '), { stdio: ['ignore', 'pipe', 'ignore'] });
   const compressed = new Map<string, Buffer>();
-  let current: Traffic = { bytes: 0, requests: 0, chain: 0 };
+  let current: Traffic = { requests: 0, chain: 0 };
   let busyUntil = 0;
   const server = createSecureServer({ key: pem, cert: pem }, async ({ url }, response) => {
     const [traffic, chain] = [current, current.chain + 1];
@@ -50,7 +49,6 @@ export async function serveSlowly(folder: string): Promise<SlowLine> {
       const packet = body.subarray(sent, sent + PACKET_BYTES);
       busyUntil = Math.max(busyUntil, performance.now()) + packet.length / BYTES_PER_MS;
       await sleep(busyUntil - performance.now());
-      traffic.bytes += packet.length;
       response.write(packet);
     }
     traffic.chain = Math.max(traffic.chain, chain);
@@ -62,7 +60,7 @@ export async function serveSlowly(folder: string): Promise<SlowLine> {
     address: `https://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     trustFlag: `--ignore-certificate-errors-spki-list=${createHash('sha256').update(key).digest('base64')}`,
     count() {
-      current = { bytes: 0, requests: 0, chain: 0 };
+      current = { requests: 0, chain: 0 };
       return current;
     },
     close: () => void server.close(),

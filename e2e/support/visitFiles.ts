@@ -1,11 +1,13 @@
 // Which files of a build a first visit downloads, and their compressed size. It needs no browser, so the figures don't vary.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { ROOT } from '../../scripts/setup.mjs';
 import type { Language } from '../../src/translations/languages.ts';
 import { type Manifest, planVisit } from '../../src/ui/firstVisit/plan.ts';
 
-const DIST = join(import.meta.dirname, '../..', 'dist');
+const DIST = join(ROOT, 'dist');
 
 const read = (path: string): Buffer => readFileSync(join(DIST, path.replace(/\?.*/, '')));
 const matches = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, found = '']) => found);

@@ -1,0 +1,31 @@
+// How much each first visit may download, in kB after gzip. The tests and the benchmark both check these budgets.
+import { LANGUAGES, type Language } from '../../src/translations/languages.ts';
+
+export const MOMENT = '#v=1&p=first-election';
+
+const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Language, number>][] = [
+  ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
+  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 502, 'zh-Hans': 567 }],
+  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 508, 'zh-Hans': 573 }],
+  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 589, 'zh-Hans': 662 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 707, 'zh-Hans': 803 }],
+];
+
+/** What the Script tab adds to a moment. Most of it is CodeMirror. */
+export const EDITOR_BUDGET_KB = 209;
+
+interface Visit {
+  readonly name: string;
+  readonly address: string;
+  readonly language: Language;
+  readonly budgetKb: number;
+}
+
+export const VISITS: readonly Visit[] = BUDGETS.flatMap(([name, address, budgetKb]) =>
+  LANGUAGES.map((language) => ({
+    name: `${name}, ${language}`,
+    address: address.replace('LANGUAGE', language),
+    language,
+    budgetKb: budgetKb[language],
+  })),
+);
