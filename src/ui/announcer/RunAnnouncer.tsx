@@ -1,8 +1,8 @@
 // Watches the page's state, and announces the news of the run shown.
 
 import { useEffect } from 'react';
-import { loadBugTitles } from '../../wording/bugs/loadBugTitles.ts';
 import { pendingNavigation } from '../app/history/navigationQueue.ts';
+import { loadBugTitles } from '../app/loadBugTitles.ts';
 import { session } from '../app/pageSession.ts';
 import { hasStory } from '../store/freePlay.ts';
 import { pageStore } from '../store/store.ts';

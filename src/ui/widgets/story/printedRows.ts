@@ -1,8 +1,8 @@
 // A lesson's story on paper, in the sentences that the screen has.
 
-import { loadBugTitles } from '../../../wording/bugs/loadBugTitles.ts';
 import { actionsBlock, currentBlock, earlierBlocks } from '../../../wording/story/blocks.ts';
 import type { StoryRow } from '../../../wording/story/episodeRows.ts';
+import { loadBugTitles } from '../../app/loadBugTitles.ts';
 import type { PageState } from '../../store/store.ts';
 import { setupRemarks } from './setupRemarks.ts';
 import { episodeAt, questionNote, selectHasOnlyActions } from './storyAtStop.ts';

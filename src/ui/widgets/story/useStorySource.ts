@@ -3,8 +3,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { compareMoments, type PlacedNote } from '../../../model/scenario/moment.ts';
-import { type BugTitle, loadBugTitles } from '../../../wording/bugs/loadBugTitles.ts';
 import type { StorySource } from '../../../wording/story/blocks.ts';
+import { type BugTitle, loadBugTitles } from '../../app/loadBugTitles.ts';
 import { session } from '../../app/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
 import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';

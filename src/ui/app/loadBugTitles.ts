@@ -5,6 +5,6 @@ import { t } from '../../translations/translate.ts';
 export type BugTitle = (bug: BugId) => string;
 
 export async function loadBugTitles(): Promise<BugTitle> {
-  const texts = await import('./bugTexts.ts').catch(() => null);
+  const texts = await import('../../wording/bugs/bugTexts.ts').catch(() => null);
   return texts ? (bug) => t(texts.BUG_TEXTS[bug].title) : String;
 }
