@@ -52,7 +52,7 @@ describe('layers', () => {
     ['src/engine/a.ts', "import '../wording/a.ts';", 1],
     ['src/translations/a.ts', "import '../model/a.ts';", 1],
     ['src/ui/debugParts.ts', "import('../debug/views/A.tsx');", 0],
-    ['src/ui/frame/App.tsx', "import type { A } from '../debug/recording/a.ts';", 1],
+    ['src/ui/frame/App.tsx', "import type { A } from '../../debug/recording/a.ts';", 1],
     ['src/ui/a.test.ts', "import '../debug/recording/a.ts';", 1],
     ['src/debug/clusterLogs/views/A.tsx', "import '../../../ui/a.ts';\nimport '../a.ts';", 0],
     ['src/debug/clusterLogs/a.ts', "import '../../ui/a.ts';\nimport './views/A.tsx';\nimport 'node:fs';", 3],
@@ -311,7 +311,7 @@ describe('files', () => {
     const files = small({
       'index.html': '<script type="module" src="/src/main.tsx"></script>',
       'src/main.tsx': "import './ui/frame/App.tsx'; import.meta.glob('./content/presets/*.txt', { query: '?raw' });",
-      'src/ui/frame/App.tsx': "import './a.css'; new Worker(new URL('../worker/thread.ts', import.meta.url));",
+      'src/ui/frame/App.tsx': "import '../a.css'; new Worker(new URL('../../worker/thread.ts', import.meta.url));",
       'src/ui/a.css': "@import './b.css';",
       'src/ui/b.css': '',
       'src/ui/dead.ts': "import './deader.ts';",

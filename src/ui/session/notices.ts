@@ -1,3 +1,4 @@
+// Shows notices (short messages in a corner of the page), and defines the notices of a session.
 import { later, t } from '../../translations/translate.ts';
 import { scriptEndedEarlyText } from '../../wording/problems/scriptProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
