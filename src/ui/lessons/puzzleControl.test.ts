@@ -10,8 +10,9 @@ import { forwardInPuzzle, makeMove, undoLosingMove } from './puzzleControl.ts';
 vi.mock('../app/pageSession.ts', async () => {
   const { testSession } = await import('../session/page.fixture.ts');
   const { pageStore: store } = await import('../store/store.ts');
-  return { session: testSession({ store }).session, prefersReducedMotion: () => true };
+  return { session: testSession({ store }).session };
 });
+vi.mock('../browser/useMedia.ts', async (original) => ({ ...(await original()), prefersReducedMotion: () => true }));
 
 async function openFigure8(): Promise<void> {
   pageStore.setState({ lessonHelp: NO_LESSON_HELP });
