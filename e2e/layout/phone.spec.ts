@@ -130,8 +130,9 @@ const missed = (page: Page) =>
       let reach = 1;
       for (const way of [-1, 1]) for (let y = middle + way; answers(y); y += way) reach++;
       // A store's cells are as high as the log's entries beside them, so that five servers fit, and the story's rows as its lines.
-      // 24 px is WCAG 2.5.8.
-      const least = one.matches('.log-store [role=gridcell], .story-list button') ? 24 : LEAST;
+      // A breakpoint's dot leaves the step's card room for its facts. 24 px is WCAG 2.5.8.
+      const compact = '.log-store [role=gridcell], .story-list button, .step-change > .breakpoint-dot';
+      const least = one.matches(compact) ? 24 : LEAST;
       return reach >= least ? [] : [`${one.ariaLabel ?? one.textContent} (${one.className}): ${reach} px`];
     });
   }, WITHIN_A_TEXT);
@@ -143,6 +144,8 @@ test('everything on a phone is large enough for a finger', { tag: '@phone-only' 
   for (const name of await playground.views()) {
     await playground.show(name);
     await expect(playground.view(name).locator('*').first()).toBeVisible();
+    // The card's rows come from the worker, after its heading.
+    if (name === 'This step') await expect(page.locator('.step-change').first()).toBeVisible();
     const small = await missed(page);
     if (small.length > 0) found[name] = small;
   }
