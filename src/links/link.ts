@@ -17,7 +17,7 @@ import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { decodeChartFields, encodeChartFields } from './chartFields.ts';
 import { decodeBreakpoints, encodeBreakpoints } from './linkBreakpoints.ts';
 import { escapeKey, unescapeKey } from './linkKey.ts';
-import { candidateDecodings, decodeLinkWord, findCheckedText, rawLinkFields } from './linkRepair.ts';
+import { candidateDecodings, chooseScenarioText, decodeLinkWord, rawLinkFields } from './linkRepair.ts';
 import { compressText, decompressText, linkChecksum } from './packing.ts';
 
 /** The version of the link format. It changes only if old links could no longer be told apart from new ones. */
@@ -131,7 +131,7 @@ export function decodeLink(hash: string): DecodedLink {
       ? candidateDecodings(t ?? '')
       : [decompressText(s, SCENARIO_LIMITS.text)].filter((text) => text !== null);
   if (texts.length === 0) return damaged({ code: s === undefined ? 'text-cut' : 'bad-packing' });
-  const text = k === undefined ? likeliest(texts) : findCheckedText(texts, k);
+  const text = chooseScenarioText(texts, k);
   if (text === undefined) return damaged({ code: 'text-changed' });
   if (text.length > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
   if (p === null && text === '') return withoutScenario(Object.keys(fields));
@@ -163,11 +163,6 @@ function withoutScenario(names: readonly string[]): DecodedLink {
   const known = [...Object.keys(FieldsSchema.entries), 'runs', 'measure', 'dot', 'lang'];
   const part = names.find((name) => !known.includes(name));
   return part === undefined ? damaged({ code: 'no-text' }) : refused({ code: 'unknown-part', part });
-}
-
-/** Picks a reading of the text for a link without a checksum. It prefers the first that parses. */
-function likeliest(texts: readonly string[]): string | undefined {
-  return (texts.length > 1 ? texts.find((text) => parse(text).ok) : undefined) ?? texts[0];
 }
 
 /** Returns the short hash that identifies one version of a preset's or lesson's text. */

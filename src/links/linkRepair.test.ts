@@ -110,6 +110,27 @@ it('opens a moment after a text, but takes none from within it, and keeps a link
   expect(opened('v=1&p=terms?at=9')).toBeNull();
 });
 
+it('leaves a query in a typed scenario to the scenario, on any of its lines', () => {
+  const query = fc.constantFrom('?at=5', '#at=1.2', '?stop=3', '?page=2;at=7.8', '?a=b,stop=1');
+  const line = fc.tuple(fc.constantFrom('call c1 put url "/api$"', 'note See /api$', 'heal # /api$'), query);
+  const lines = fc.array(fc.oneof(fc.constant(['await answered', '']), line), { minLength: 1, maxLength: 3 });
+  fc.assert(
+    fc.property(lines, fc.constantFrom('', ').', '%0Aheal?at=9.202'), (all, end) => {
+      const text = ['raft 1', ...all.map(([words = '', added = '']) => words.replace('$', added))].join('\n');
+      const decoded = opened(`v=1&t=${text.replaceAll(' ', '+').replaceAll('\n', '%0A')}${end}`);
+      const cursor = end.includes('at=') ? { step: 9, tick: 202 } : null;
+      expect(decoded).toMatchObject({ link: { text: expect.stringContaining(text), cursor } });
+      expect(decoded).not.toHaveProperty('link.stop');
+    }),
+  );
+});
+
+it('opens the longest link of many fields, and refuses one that was encoded over and over', () => {
+  const fields = (name: string) => `&${name}=1`.repeat(45_000);
+  expect(opened(`v=1&p=terms${fields('a')}?stop=3${fields('b')}`)).toMatchObject({ link: { stop: 3 } });
+  expect(opened(`v%${'25'.repeat(150_000)}3D1`)).toBeNull();
+});
+
 it('finds a stop before a word', () => {
   expect(opened('v=1&p=terms&stop=2look')).toMatchObject({ link: { stop: 2 } });
 });

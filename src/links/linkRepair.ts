@@ -1,4 +1,5 @@
 // Repairs what chat and mail programs do to links: text at the end, line breaks, `&amp;` and extra percent-encoding.
+import { parse } from '../scenario/parse.ts';
 import { linkChecksum, prefixWithChecksum } from './packing.ts';
 import { linkOfStaticPage } from './staticPages.ts';
 
@@ -18,8 +19,11 @@ const FOREIGN_FIELDS = /[?#]\w+=/;
 const MOMENT = /(?<=^|\W|%\w\w)(at=\d+\b|stop=\d)/;
 const SECOND_LINK = /https?:|#v=/;
 
-/** Matches a typed text from its first URL or query on. Before that, `at=3` is just a part of the text. */
+/** Matches what sticks to a typed text from its first URL or query on. Before that, `at=3` is just a part of a sentence. */
 const AFTER_TYPED_TEXT = /(https?:|[?#]\w+=).*/;
+
+/** Matches a fragment that was percent-encoded as a whole. Undoing each round takes a pass, so their number is limited. */
+const ENCODED_FRAGMENT = /^v%(25){0,20}3D/i;
 
 /** Matches a query or a Chinese clause at the end of a typed text. The clause names no server and no number. */
 const TYPED_TEXT_SUFFIX = /(\?\w+=\S{0,200}|[，。；！？）][^\w\s]{0,200})$/;
@@ -52,7 +56,7 @@ export function looksLikeLink(word: string): boolean {
 /** Splits a URL or fragment into its fields, without decoding their values. Text after the link is left out. */
 export function rawLinkFields(text: string): Field[] {
   let fragment = /^\w+=/.test(text) ? text : (linkOfStaticPage(text) ?? text).replace(/^[^#]*#|^.*?%23/s, '');
-  while (/^v%(25)*3D/i.test(fragment.replace(WHITESPACE, ''))) {
+  while (ENCODED_FRAGMENT.test(fragment.replace(WHITESPACE, ''))) {
     const decoded = percentDecoded(fragment.replace(WHITESPACE, ''));
     if (decoded === null) break;
     fragment = decoded;
@@ -75,18 +79,30 @@ function splitFields(fragment: string): Field[] {
  * The moment of a second link doesn't count.
  */
 function repairMoment(fields: readonly Field[]): Field[] | null {
+  const checksum = fields.find(([name]) => name === 'k')?.[1];
   for (const [i, [name, value]] of fields.entries()) {
-    const text = TEXT_FIELDS.includes(name) ? (AFTER_TYPED_TEXT.exec(value)?.[0] ?? '') : `${name}=${value}`;
+    const text = name === 't' ? textAfterScenario(value, checksum) : `${name}=${value}`;
     const [beforeLink = ''] = text.split(SECOND_LINK);
     const start = beforeLink.search(MOMENT);
     if (start >= 0) {
       const own = ownFields(fields.slice(0, i + 1));
+      const taken = new Set(own.map(([ownName]) => ownName));
       const rest = ownFields([...splitFields(text.slice(start)), ...fields.slice(i + 1)]);
-      return [...own, ...rest.filter(([added]) => !own.some(([taken]) => taken === added))];
+      return [...own, ...rest.filter(([added]) => !taken.has(added))];
     }
     if (beforeLink !== text) break;
   }
   return null;
+}
+
+/** Returns the URL or query that follows the scenario in a field `t`. A query within the scenario belongs to that. */
+function textAfterScenario(value: string, checksum: string | undefined): string {
+  if (!AFTER_TYPED_TEXT.test(value)) return '';
+  const decodings = candidateDecodings(value);
+  const scenario = chooseScenarioText(decodings, checksum);
+  if (scenario === undefined) return '';
+  const rest = decodings.find((text) => text.startsWith(scenario))?.slice(scenario.length) ?? '';
+  return AFTER_TYPED_TEXT.exec(rest)?.[0] ?? '';
 }
 
 /** Drops all after the link's end, which could replace its own fields. A typed scenario may itself quote a URL. */
@@ -119,6 +135,12 @@ export function candidateDecodings(value: string): string[] {
   const texts = [value, joined, encodedOnce(joined)].flatMap((it) => percentDecoded(it.replaceAll('+', '%20')) ?? []);
   const shorter = texts.map((text) => text.replace(TYPED_TEXT_SUFFIX, ''));
   return [...new Set([...texts, ...shorter].flatMap(withoutEndings))];
+}
+
+/** Returns the decoding of a scenario that has the checksum. Without a checksum, it prefers the first that parses. */
+export function chooseScenarioText(decodings: readonly string[], checksum: string | undefined): string | undefined {
+  if (checksum !== undefined) return findCheckedText(decodings, checksum);
+  return (decodings.length > 1 ? decodings.find((text) => parse(text).ok) : undefined) ?? decodings[0];
 }
 
 /**
