@@ -27,6 +27,13 @@ async function visit(page: Page, path: string): Promise<void> {
   await expect.poll(() => page.evaluate(isCached), { timeout: 60_000 }).toBe(true);
 }
 
+/** Waits until the new build's service worker is installed. The browser would look for it by itself, some seconds later. */
+async function installUpdate(page: Page): Promise<void> {
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  const waiting = () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state);
+  await expect.poll(waiting, { timeout: 60_000 }).toBe('installed');
+}
+
 async function goOffline(page: Page): Promise<void> {
   await page.goto('about:blank');
   host.stop();
@@ -96,10 +103,7 @@ for (const isEarlierRelease of [false, true]) {
     host.editWorker = (code) => code;
     host.builds['/raft/'] = 2;
     await visit(page, `/raft${QUESTION}`);
-    // The browser would look for it by itself, some seconds later.
-    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-    const waiting = () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state);
-    await expect.poll(waiting, { timeout: 60_000 }).toBe('installed');
+    await installUpdate(page);
     // The new worker takes over when no page of its folder is open.
     await page.goto(`${host.origin}/en/`);
     await expect
@@ -111,6 +115,19 @@ for (const isEarlierRelease of [false, true]) {
     await expect(page.locator('#root .lesson-text')).toContainText('节点');
   });
 }
+
+test('the first visit after an update goes on without a network', async ({ page }) => {
+  host.name = 'Netlify'; // It has no HTTP cache that would keep the old page.
+  await visit(page, '/?area=play');
+  host.builds['/'] = 2;
+  await page.goto('about:blank');
+  await visit(page, '/?area=play');
+  await expect(page.locator('script[type=module]')).toHaveAttribute('src', /build2/);
+  await installUpdate(page);
+  host.stop();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  await expect(page.getByRole('dialog', { name: 'Share this moment' })).toBeVisible();
+});
 
 test('two copies on one host both work offline', async ({ page }) => {
   Object.assign(host.builds, { '/spring/': 2, '/autumn/': 3 });

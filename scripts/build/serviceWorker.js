@@ -90,7 +90,8 @@ async function fetchInTime(request) {
 async function answer(event) {
   const { request } = event;
   const cache = await caches.open(CACHE);
-  const kept = await cache.match(request, LOOSELY);
+  // After an update, this worker serves the new page, whose assets are in the cache of the worker that waits.
+  const kept = await (isAsset(request.url) ? caches : cache).match(request, LOOSELY);
   if (kept && isAsset(request.url)) return kept;
   // Some hosts redirect `index.html`, and a navigation accepts only a copy of a redirected response.
   const offlineCopy = kept ? new Response(kept.body, kept) : substituteFor(new URL(request.url));
