@@ -48,7 +48,7 @@ it.each([
   [
     'a change of the members that can’t be completed',
     'raft 1\nnodes 3  spares 3\nawait applied 1 on 3\ncrash n4, n5, n6\nreplace n1, n2, n3 by n4, n5, n6',
-    /^nN can’t complete the change of the members for now. It needs N of nN, nN and nN, but gets no answer from nN, nN and nN/,
+    /^nN can’t complete the change of the members for now. nN needs N of nN, nN and nN, but gets no answer from nN, nN and nN/,
   ],
   [
     'a leader that waits for answers that can’t come',

@@ -197,7 +197,7 @@ export function twoLeaders(summary: ClusterSummary): CaptionText | null {
   if (actingLeaders(summary.world, MAIN_GROUP).includes(old)) {
     return {
       title: t`Two leaders: ${leader.id} (term ${currentTermOf(leader)}) and ${old.id} (term ${currentTermOf(old)}).`,
-      detail: t`Each of them has a majority of its own, which Raft should never allow.`,
+      detail: t`Each leader has a majority of its own, which Raft should never allow.`,
       servers: [leader.id, old.id],
     };
   }

@@ -58,10 +58,12 @@ export function leaderCaption(summary: ClusterSummary, leader: ServerNode, at: T
 /** Says what a leader waits for, as far as the picture doesn't show it. */
 export function leaderWaitText(summary: ClusterSummary, leader: ServerNode, at: Tick): string {
   const { world } = summary;
-  const { health, raft } = leader;
+  const { id, health, raft } = leader;
   if (health !== 'up') return '';
   return sentences(
-    raft.role.kind === 'leader' && raft.role.transferTo !== undefined && t`Meanwhile, it takes no new requests.`,
+    raft.role.kind === 'leader' &&
+      raft.role.transferTo !== undefined &&
+      t`During the handover, ${id} takes no new requests.`,
     !ownEntryWaitText(leader) && commitWaitText(world, leader, at),
     !reachesMajority(world, leader) && noOtherMajorityText(summary, reachedVoters(world, leader)),
     snapshotNeed(world, leader)?.reason,

@@ -94,7 +94,7 @@ function memberChangeWarning(world: World, group: GroupId): string | null {
     const needed = majority(voters.length);
     const isAnswering = world.bus.some(({ from, to }) => to === leader.id && missing.includes(from));
     if (voters.length - missing.length >= needed || isAnswering) continue;
-    return t`${leader.id} can’t complete the change of the members for now. It needs ${needed} of ${andList(voters)}, but gets no answer from ${andList(missing)}.`;
+    return t`${leader.id} can’t complete the change of the members for now. ${leader.id} needs ${needed} of ${andList(voters)}, but gets no answer from ${andList(missing)}.`;
   }
   return null;
 }

@@ -1,5 +1,6 @@
 // The caption of Play's stage, which says how things stand. The story below it tells what has happened.
 // The headline and its reason say only what lasts through a whole election or request, so they stand still while the run plays.
+// A note or a line of the story can stand between the two, so the reason names its server in place of "it".
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import { canExchange } from '../../model/network/reach.ts';
@@ -105,9 +106,9 @@ function leadershipCaption(summary: ClusterSummary, milestones: readonly Milesto
   const { id, health } = last;
   const servers = [id];
   if (health === 'paused')
-    return { title: t`Leader ${id} is paused.`, detail: t`It sends no heartbeats now.`, servers };
+    return { title: t`Leader ${id} is paused.`, detail: t`${id} sends no heartbeats now.`, servers };
   if (!reachesMajority(world, last))
-    return { title: minorityTitle(summary, last), detail: t`It can’t commit new entries.`, servers };
+    return { title: minorityTitle(summary, last), detail: t`${id} can’t commit new entries.`, servers };
   if (!leader) return { ...election(stillThinks(last)), servers };
   const { text, server } = leaderReason(summary, leader);
   return { title: leaderTitle(leader), detail: text, servers: server ? [id, server] : servers };

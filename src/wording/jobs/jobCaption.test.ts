@@ -67,7 +67,7 @@ describe('the caption of a job says', () => {
     const run = job();
     runToTick(run, 3000);
     expect(seen(run).title).toBe('The job is done.');
-    expect(seen(run).detail).toMatch(/^It took [\d.]+ m?s for 4 map tasks and 2 reduce tasks\.$/);
+    expect(seen(run).detail).toMatch(/^The job took [\d.]+ m?s for 4 map tasks and 2 reduce tasks\.$/);
   });
 
   it('who is down, when it is more than a worker', () => {

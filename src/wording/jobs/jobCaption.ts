@@ -38,8 +38,8 @@ function doneCaption({ tally, job, setup }: World): CaptionText | null {
   const [time, mapTasks, reduceTasks] = [seconds(tally.doneAt), count(maps, 'map task'), count(reduces, 'reduce task')];
   const detail =
     spare > 0
-      ? t`It took ${time} for ${mapTasks} and ${reduceTasks}, with ${count(spare, 'extra attempt')}.`
-      : t`It took ${time} for ${mapTasks} and ${reduceTasks}.`;
+      ? t`The job took ${time} for ${mapTasks} and ${reduceTasks}, with ${count(spare, 'extra attempt')}.`
+      : t`The job took ${time} for ${mapTasks} and ${reduceTasks}.`;
   return { title: t`The job is done.`, detail };
 }
 

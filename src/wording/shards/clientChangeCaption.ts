@@ -27,7 +27,7 @@ export function clientChangeCaption(
     return {
       title: t`Nobody is finishing the change to configuration ${announced.num}.`,
       detail: sentences(
-        t`It has been announced, but no client is working on it.`,
+        t`The change has been announced, but no client is working on it.`,
         lost.length > 0 ? t`Until it’s finished, clients can’t use ${shardsText(lost)}.` : '',
         finishText(world),
       ),

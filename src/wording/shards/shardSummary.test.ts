@@ -397,7 +397,7 @@ describe('a store whose shards a clerk carries', () => {
     expect(captionOf(dead)).toEqual({
       title: 'Nobody is finishing the change to configuration 2.',
       detail:
-        'It has been announced, but no client is working on it. Until it’s finished, clients can’t use shard 2. To finish it, send “recover” or another configuration change from c2.',
+        'The change has been announced, but no client is working on it. Until it’s finished, clients can’t use shard 2. To finish it, send “recover” or another configuration change from c2.',
     });
     expect(clerksApplyingConfig(dead, { num: 2 })).toEqual([]);
   });

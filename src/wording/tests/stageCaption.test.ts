@@ -13,6 +13,8 @@ import { randomMoments } from './randomMoments.fixture.ts';
 
 const leads = ({ health, raft }: ServerNode): boolean => health !== 'down' && raft.role.kind === 'leader';
 
+const PRONOUN_FIRST = /^(\w+, )?(it(?! takes \d)|its|they|their|each of them)\b/i;
+
 /** Returns the false claims of a caption. Majorities are counted only if the members have never changed. */
 function falseClaims(moment: Moment, milestones: readonly Milestone[]): string[] {
   const { world } = moment;
@@ -43,6 +45,8 @@ function falseClaims(moment: Moment, milestones: readonly Milestone[]): string[]
     ...Object.entries(rules).flatMap(([words, holds]) => (text.includes(words) && !holds() ? words : [])),
     ...claimsIn(`headline: ${text}`).flatMap(({ rule, holdsAt }) => (holdsAt(moment) ? [] : rule)),
     ...(splitSentences(detail).length > 1 ? ['one reason'] : []),
+    // A note or a line of the story can stand before each of these.
+    ...([detail, paused.stuck].some((words) => PRONOUN_FIRST.test(words)) ? ['no pronoun at the start'] : []),
     ...(paused.title === title && paused.detail === detail ? [] : ['a pause only adds']),
   ].map((rule) => `step ${world.step}, ${rule}: ${text}`);
 }
@@ -82,8 +86,8 @@ for (let first = 0; first < 60; first += 10)
 it.each([
   ['crash leader', 'No server leads. Winning an election takes 3 votes.'],
   ['restart leader', 'No server leads. Winning an election takes 3 votes.'],
-  ['partition leader | rest', 'Leader n2 can’t reach a majority. It can’t commit new entries.'],
-  ['pause leader', 'Leader n2 is paused. It sends no heartbeats now.'],
+  ['partition leader | rest', 'Leader n2 can’t reach a majority. n2 can’t commit new entries.'],
+  ['pause leader', 'Leader n2 is paused. n2 sends no heartbeats now.'],
 ])('has one text for the whole election after “%s”', (command, text) => {
   const frames = [...playFrames(openPage(`seed 1\nby hand\n@1000 ${command}`), 1000, 1800, () => 2)];
   const texts = frames.map(({ world, milestones, shownAt }) => {
