@@ -16,7 +16,7 @@ export async function openPage(onShown: () => void): Promise<void> {
   repairHistoryEntry(navigationType() === 'reload');
   if (origin === 'null') (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
   const frame = isEmbedded ? await import('./embed/embed.ts') : null;
-  frame?.showLessonsOnly();
+  frame?.prepareFrame();
   watchPresentation();
   watchLinearizability(pageStore, backgroundEngine.judge);
   watchDraft();
@@ -39,6 +39,7 @@ export async function openPage(onShown: () => void): Promise<void> {
     setPresenting(true);
   }
   onShown();
+  frame?.keepLessonLayout();
   frame?.connectToParentPage();
   void import('../lessons/firstTries.ts').then(({ watchFirstTries }) => watchFirstTries(pageStore));
   (await import('./history/visits.ts')).watchVisits();

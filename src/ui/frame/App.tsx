@@ -88,11 +88,17 @@ function Page() {
   const isAskingWhy = usePage(selectIsAskingWhy);
   const isLoaded = usePage(selectIsLoaded);
   const isWhole = !usePage(selectHasPanels);
+  const fullPageLink = isEmbedded && (
+    <Overlay name={t`The link to the playground`}>
+      <WholePage />
+    </Overlay>
+  );
   return (
     <ErrorBoundary name={t`The page`}>
       <LiveRegion />
       <div className={`page${phone ? ' phone' : ''}${isWhole ? ' whole' : ''}`}>
         {isPresenting || isEmbedded ? null : <TopBar phone={phone} />}
+        {!isWhole && fullPageLink && <div className="embed-bar">{fullPageLink}</div>}
         {fault ? <ErrorPage fault={fault} /> : <OpenScreen phone={phone} />}
         {isAskingWhy && !fault && (
           <ErrorBoundary name={t`The picture of the causes`}>
@@ -105,11 +111,7 @@ function Page() {
         {/* Layouts with panels show the notices inside a panel instead. */}
         {(isWhole || fault) && <Notices />}
       </div>
-      {isEmbedded && (
-        <Overlay name={t`The link to the playground`}>
-          <WholePage />
-        </Overlay>
-      )}
+      {isWhole && fullPageLink}
       {isPresenting && (
         <Overlay name={t`The presentation`}>
           <Presenting />

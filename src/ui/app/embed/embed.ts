@@ -75,14 +75,21 @@ function receive(command: v.InferOutput<typeof EmbedCommand>): void {
   } else void runCommand(command);
 }
 
-/** Keeps an embedded page in the Learn area or on a sheet, whichever area its link names. */
-export function showLessonsOnly(): void {
+/** Call this before the iframe's link opens. */
+export function prepareFrame(): void {
   // This must listen before the page's own keys do, which start with the first run.
   watchDeckKeys(() => lastInDeck !== null, post);
+  showArea('learn');
+}
+
+/**
+ * Call this once the iframe's link has opened, in the area that it names. After a lesson or a sheet, every run has a lesson's
+ * layout, such as that of a chart's dot.
+ */
+export function keepLessonLayout(): void {
   pageStore.subscribe(
     (state) => selectArea(state) === 'learn' || selectIsSheetOpen(state),
     (isAllowed) => !isAllowed && showArea('learn'),
-    { fireImmediately: true },
   );
 }
 
