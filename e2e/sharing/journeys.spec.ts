@@ -200,3 +200,83 @@ test('the next visit opens at the reader’s stop, after a look at Play', async 
   await expect(next.locator(stop(3))).toBeAttached();
   await next.close();
 });
+
+const SENDERS_RUN = `raft 1
+nodes 3
+by hand
+@0 timeout n1
+@200 crash n3
+@300 note Why is n3 down?
+`;
+
+/** Replaces Play's run from another area. */
+async function watchLabTest(playground: Playground) {
+  await playground.openLabTests();
+  await playground.page
+    .getByRole('button', { name: /^Watch/ })
+    .first()
+    .click();
+  await expect(playground.scenarioButton).toBeVisible();
+}
+
+const keptRuns = ({ page }: Playground) =>
+  page.evaluate(() => JSON.parse(localStorage.getItem('raft-playground.copies') ?? '{"items":[]}').items.length);
+
+for (const [moment, at] of [
+  ['after the actions', '40.300'],
+  ['before them', '0.0'],
+])
+  test(`a received run stays the sender’s until the reader changes it (${moment})`, async ({ playground, page }) => {
+    const link = `#v=1&at=${at}&t=${encodeURIComponent(SENDERS_RUN)}`;
+    await page.goto(`./${link}`);
+    await playground.play();
+    await expect(playground.story).toContainText('The sender crashed n3');
+    await page.reload();
+    await expect(playground.story).toContainText('The sender crashed n3');
+    await watchLabTest(playground);
+    expect(await keptRuns(playground)).toBe(0);
+
+    await page.evaluate((hash) => location.assign(hash), link);
+    await expect(playground.node('n4')).toHaveCount(0);
+    await playground.command('pause n2');
+    await expect(playground.story).toContainText('You paused');
+    await watchLabTest(playground);
+    await expect.poll(() => keptRuns(playground)).toBe(1);
+  });
+
+test('a link is the sender’s even if an earlier release has kept its run', async ({ playground, page }) => {
+  const text = `v=1&at=40.300&t=${encodeURIComponent(SENDERS_RUN)}`;
+  const copies = JSON.stringify({ version: 1, items: [{ of: 'replaced-run', text }] });
+  await page.addInitScript((value) => localStorage.setItem('raft-playground.copies', value), copies);
+  await page.goto(`./#${text}`);
+  await expect(playground.story).toContainText('The sender crashed n3');
+});
+
+test('Back and Forward keep no copy of a run that the next one continues', async ({ playground, page }) => {
+  const user = await newUser(playground);
+  await user.make('write', 'learn', 'write', 'back', 'back', 'forward', 'forward');
+  await playground.menu('Save or load your work');
+  await expect(page.getByRole('region', { name: 'Other versions' }).locator('details')).toHaveCount(1);
+});
+
+test('going to the address of a playing run keeps the run, but a new tab starts afresh', async ({
+  playground,
+  page,
+  context,
+}) => {
+  await playground.open('');
+  await playground.area('Play');
+  await playground.command('crash n2');
+  await playground.play();
+  await expect(page).not.toHaveURL(/#/);
+  const address = page.url();
+  await page.goto(address);
+  await expect(playground.story).toContainText('You crashed');
+  const next = await context.newPage();
+  await next.goto(address);
+  await expect(next.getByRole('region', { name: 'The story', exact: true })).toContainText('Each action');
+  await expect(next.getByText('You crashed')).toHaveCount(0);
+  await next.close();
+  await page.goBack();
+  await expect(page.locator('.lesson-text')).toBeVisible();
+});

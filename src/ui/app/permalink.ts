@@ -14,6 +14,7 @@ import {
 } from '../../links/link.ts';
 import { findLinkMismatch } from '../../links/linkMoment.ts';
 import { isCurrentLink, type LinkedTexts, upgradeLink } from '../../links/linkTarget.ts';
+import { linkChecksum } from '../../links/packing.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
@@ -38,7 +39,6 @@ import type { AreaId } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { decodeSelection, encodeSelection } from '../store/linkSelection.ts';
 import { selectHasDetails } from '../store/phoneDetails.ts';
-import { REPLACED_RUN_KEY, readBackups } from '../store/saved/saved.ts';
 import { playgroundUrl } from '../store/saved/storage.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import {
@@ -48,7 +48,7 @@ import {
   selectUserCommands,
   withUserCommands,
 } from '../store/selectors.ts';
-import { countCommandsDone, isNote, notesAtMoment, selectCommandsJson } from '../store/shared.ts';
+import { countCommandsDone, isNote, notesAtMoment, selectCommandsJson, selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
@@ -137,6 +137,15 @@ const linkError = (problem: LinkProblem): LinkError => ({
   offersReload: mayBeNewer(problem),
 });
 
+/** The fragment that `goToOwnRun` has asked the browser for, until it opens. */
+let ownHash: string | null = null;
+
+/** Opens a link as a pasted one, except that its actions by hand are the user's own. */
+export function goToOwnRun(link: string): void {
+  location.hash = link;
+  ownHash = location.hash;
+}
+
 /**
  * Opens a link (the URL's fragment), and warns if the moment reached differs from the shared moment. `visit` is given if
  * this tab has saved the link itself, so that a reload doesn't present the user's own run as someone else's.
@@ -146,6 +155,8 @@ export async function openLink(
   hash: string,
   visit: Pick<Visit, 'futures' | 'shared' | 'texts'> | null = null,
 ): Promise<LinkError | null> {
+  const isOwn = visit !== null || hash === ownHash;
+  ownHash = null;
   const question = questionIdOfLink(hash);
   if (question !== null) return showAnswer(session, question);
   const drawn = decodeSheetLink(hash);
@@ -206,9 +217,8 @@ export async function openLink(
   }
   if (shown.scenario.script !== read.scenario.script) return null; // the user has opened something else
   showView(store, { ...link, preset: shown.preset });
-  const isOwn = visit !== null || readBackups().some(({ of, text }) => of === REPLACED_RUN_KEY && `#${text}` === hash);
   store.setState((state) => ({ shared: isOwn ? (visit?.shared ?? null) : sharedMoment(state) }));
-  if (!visit && store.getState().shared) showSharedViewOnPhone(store);
+  if (!visit && selectShared(store.getState())) showSharedViewOnPhone(store);
   else if (hidesSelection(store.getState())) store.setState({ tab: 'inspector' });
   if (target.isStopGone) notify(store, { tone: 'warning', ...goneStopTexts(), action: null });
   const fingerprint = link.fingerprint === null ? null : await session.fingerprint();
@@ -216,13 +226,22 @@ export async function openLink(
   return null;
 }
 
-/** Returns the moment shown, if the sender did or wrote something up to it. A page that embeds a run tells of it by itself. */
+/**
+ * Returns the moment shown, if the link has lines by hand. A tour needs an action or a note up to that moment. A page that
+ * embeds a run tells of the actions by itself.
+ */
 function sharedMoment(state: PageState): SharedMoment | null {
-  const { step } = state;
+  if (selectUserCommands(state).length + selectAnnotations(state).length === 0) return null;
   const tick = Math.floor(state.shownAt);
   const hasNote = selectAnnotations(state).some((one) => isNote(one) && one.tick <= tick);
-  if (!hasNote && (isEmbedded || countCommandsDone(state) === 0)) return null;
-  return { step, tick, commands: selectCommandsJson(state), selection: encodeSelection(state.selection) };
+  return {
+    step: state.step,
+    tick,
+    commands: selectCommandsJson(state),
+    selection: encodeSelection(state.selection),
+    checksum: linkChecksum(textOfLink(currentLink(state))),
+    isWithoutTour: !hasNote && (isEmbedded || countCommandsDone(state) === 0),
+  };
 }
 
 function showSheet(session: Session, sheet: Sheet): LinkError | null {

@@ -3,7 +3,7 @@ import { languageInUrl } from '../../links/linkLanguage.ts';
 import { languageOfStaticPage } from '../../links/staticPages.ts';
 import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import { type Language, pickLanguage } from '../../translations/languages.ts';
-import { readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
+import { placeInHistory, readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
 
 /** The language that the page at this path opens in. */
 export function readerLanguage(path: string = location.pathname): Language {
@@ -12,8 +12,19 @@ export function readerLanguage(path: string = location.pathname): Language {
   return pickLanguage(wishes) ?? 'en';
 }
 
-export const navigationType = (): NavigationTimingType | undefined =>
-  (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[])[0]?.type;
+let navigation: NavigationTimingType | undefined;
+
+/**
+ * Returns how the page was loaded. Going to the address that the tab already has, as with Enter in the address bar, counts as a
+ * reload. The first answer is kept, because the page changes its address later.
+ */
+export function navigationType(): NavigationTimingType | undefined {
+  if (navigation) return navigation;
+  const type = (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[])[0]?.type;
+  const isSamePlace = type === 'navigate' && readStorage(STORAGE_KEYS.unloadedPlace) === placeInHistory();
+  navigation = isSamePlace ? 'reload' : type;
+  return navigation;
+}
 
 /** Whether the page was reloaded or restored. It then shows the saved run, not the URL's run. */
 export function isReload(): boolean {

@@ -22,12 +22,16 @@ export function selectCommandsJson(state: PageState): string {
   return json;
 }
 
-/** Returns the sender's moment, unless the reader has changed the run. Undo brings it back. */
-export function selectShared(state: PageState): SharedMoment | null {
+/** Whether Play shows a received run to which the reader has added no command. Undo makes this true again. */
+export function selectHasSendersCommands(state: PageState): boolean {
   const { shared, screen, recording } = state;
-  if (shared === null || screen.kind !== 'play' || recording !== null) return null;
-  return selectCommandsJson(state) === shared.commands ? shared : null;
+  if (shared === null || screen.kind !== 'play' || recording !== null) return false;
+  return selectCommandsJson(state) === shared.commands;
 }
+
+/** Returns the moment at which the tour of a received run ends, unless the reader has changed the run. */
+export const selectShared = (state: PageState): SharedMoment | null =>
+  selectHasSendersCommands(state) && !state.shared?.isWithoutTour ? state.shared : null;
 
 /** Counts the user commands up to the step shown. */
 export function countCommandsDone(state: PageState): number {

@@ -6,4 +6,8 @@ export interface SharedMoment extends Moment {
   readonly commands: string;
   /** The sender's selection, as the link has it. */
   readonly selection: string | null;
+  /** The checksum of the scenario's text as it arrived, with its notes and checks. */
+  readonly checksum?: string | undefined;
+  /** True if the page offers no tour, and only credits the actions to the sender. */
+  readonly isWithoutTour?: boolean | undefined;
 }

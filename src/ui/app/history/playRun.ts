@@ -1,6 +1,7 @@
 // Keeps Play's run under "Other versions" when another area replaces it, as a lesson's "Go on in Play" does. Back may
 // not lead to that run, because the user may have left it with Back.
 import { decodeLink, encodeLink, textOfLink } from '../../../links/link.ts';
+import { linkChecksum } from '../../../links/packing.ts';
 import { parse } from '../../../scenario/parse.ts';
 import { t } from '../../../translations/translate.ts';
 import { notify } from '../../session/notices.ts';
@@ -10,13 +11,18 @@ import { screenOfArea } from '../../store/screen.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { currentLink } from '../permalink.ts';
-import { readVisit } from './savedVisit.ts';
+import { readVisit, type Visit } from './savedVisit.ts';
 
-/** Returns the link to the run that Play shows, or showed last in this tab. Null if there is none. */
-export function linkToPlayRun(state: PageState): string | null {
-  if (state.world === null || state.runArea !== 'play') return readVisit(STORAGE_KEYS.left('play'))?.link ?? null;
-  return encodeLink(currentLink({ ...state, screen: screenOfArea(state, 'play') }));
+type PlayRun = Pick<Visit, 'link' | 'shared'>;
+
+/** Returns the run that Play shows, or showed last in this tab. Its link is null if there is none. */
+function findPlayRun(state: PageState): PlayRun {
+  if (state.world === null || state.runArea !== 'play') return readVisit(STORAGE_KEYS.left('play')) ?? { link: null };
+  const link = encodeLink(currentLink({ ...state, screen: screenOfArea(state, 'play') }));
+  return { link, shared: state.shared ?? undefined };
 }
+
+export const linkToPlayRun = (state: PageState): string | null => findPlayRun(state).link;
 
 export function watchReplacedRuns(): void {
   const isOutsidePlay = (state: PageState): boolean => selectArea(state) !== 'play';
@@ -29,7 +35,7 @@ export function watchReplacedRuns(): void {
   pageStore.subscribe((state, before) => {
     const isNewRun = state.runArea === 'play' && state.scenario.script !== before.scenario.script;
     if (isNewRun && (comesFromOutside || before.runArea !== 'play'))
-      keepIfReplaced(linkToPlayRun(before), linkToPlayRun(state));
+      keepIfReplaced(findPlayRun(before), linkToPlayRun(state));
   });
 }
 
@@ -38,10 +44,11 @@ function scenarioTextIn(link: string | null): string {
   return decoded.ok ? textOfLink(decoded.link) : '';
 }
 
-/** Backs up a run that has lines by hand, unless the new run is the same one. */
-function keepIfReplaced(link: string | null, newLink: string | null): void {
+/** Backs up a run that has lines by hand, unless it's a received link's unchanged run, or the new run continues it. */
+function keepIfReplaced({ link, shared }: PlayRun, newLink: string | null): void {
   const text = scenarioTextIn(link);
-  if (link === null || text === scenarioTextIn(newLink)) return;
+  const isContinued = `${scenarioTextIn(newLink)}\n`.startsWith(`${text.trimEnd()}\n`);
+  if (link === null || isContinued || shared?.checksum === linkChecksum(text)) return;
   const read = parse(text);
   if (!read.ok || read.scenario.userCommands.length + (read.scenario.annotations?.length ?? 0) === 0) return;
   addBackups([{ of: REPLACED_RUN_KEY, text: link }]);

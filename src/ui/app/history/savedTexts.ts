@@ -13,6 +13,8 @@ export const SavedSharedMoment = v.object({
   tick: v.number(),
   commands: v.string(),
   selection: v.nullable(v.string()),
+  checksum: v.optional(v.string()),
+  isWithoutTour: v.optional(v.boolean()),
 });
 
 const SavedPlace = v.optional(

@@ -10,6 +10,7 @@ import { isEmbedded } from '../../store/embedded.ts';
 import {
   historyEntryNumber,
   markHistoryEntry,
+  placeInHistory,
   readStorage,
   replaceUrlFragment,
   STORAGE_KEYS,
@@ -195,7 +196,10 @@ export function watchVisits(): void {
   watchLeaving();
   if (isEmbedded) return;
   updateAddress = watchAddressBar(mayUpdateAddress);
-  addEventListener('pagehide', () => writeStorage(STORAGE_KEYS.unloadedEntry, String(entry)));
+  addEventListener('pagehide', () => {
+    writeStorage(STORAGE_KEYS.unloadedEntry, String(entry));
+    writeStorage(STORAGE_KEYS.unloadedPlace, placeInHistory());
+  });
   for (const type of ['pointerdown', 'keydown', 'click', 'drop']) {
     addEventListener(
       type,

@@ -28,6 +28,8 @@ export const STORAGE_KEYS = {
   allowedCode: sessionKey('allowed-code'),
   /** The number of the history entry that was shown when the page was unloaded. */
   unloadedEntry: sessionKey('unloaded-entry'),
+  /** The `placeInHistory` at which the page was unloaded. */
+  unloadedPlace: sessionKey('unloaded-place'),
   /** The number of the last history entry that the page has added in this tab. */
   lastEntry: sessionKey('last-entry'),
   visit: (entry: number): StorageKey => sessionKey(`visit.${entry}`),
@@ -120,12 +122,15 @@ export function historyEntryNumber(state: unknown = history.state): number | nul
     : null;
 }
 
+/** Names the current URL and the length of the tab's history. A navigation that replaces its own entry changes neither. */
+export const placeInHistory = (): string => `${history.length} ${location.href}`;
+
 /** Whether Back stays in this document. */
 export const hasEarlierHistoryEntry = (): boolean => Boolean(historyEntryNumber()) && !history.state.isFirst;
 
 /**
  * Call this once, when the page starts. Chromium drops an entry's number if the address changes while a reload is on its way,
- * and loads the address from before. This puts the number back.
+ * and loads the address from before. Enter in the address bar drops it too. This puts the number back.
  */
 export function repairHistoryEntry(isReload: boolean): void {
   const unloaded = readStorage(STORAGE_KEYS.unloadedEntry);

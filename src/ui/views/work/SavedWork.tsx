@@ -8,6 +8,7 @@ import { later, t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { linkToPlayRun } from '../../app/history/playRun.ts';
+import { goToOwnRun } from '../../app/permalink.ts';
 import {
   loadWorkFile,
   restoreBackup,
@@ -67,9 +68,10 @@ async function openQuestion({ text }: Backup): Promise<void> {
 }
 
 /** Opens a run as a pasted link does: Back returns to the run shown, and the page asks before it runs any code. */
-function openRun(link: string): void {
+function openRun(link: string, isOwn = false): void {
   close();
-  location.hash = link;
+  if (isOwn) goToOwnRun(link);
+  else location.hash = link;
 }
 
 export default function SavedWork() {
@@ -174,7 +176,7 @@ function OtherVersion({ copy }: { readonly copy: Backup }): ReactElement {
     const about = of === RUN_KEY ? t`A run from a file` : t`An earlier run of Play`;
     return (
       <Item {...describeRun(text)} about={about} onDelete={onDelete}>
-        <Button className="small" onClick={() => openRun(text)}>{t`Open this run`}</Button>
+        <Button className="small" onClick={() => openRun(text, of === REPLACED_RUN_KEY)}>{t`Open this run`}</Button>
       </Item>
     );
   }

@@ -8,7 +8,7 @@ import { type BugTitle, loadBugTitles } from '../../app/loadBugTitles.ts';
 import { session } from '../../app/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
 import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';
-import { createIsFromSender, isNote, selectShared } from '../../store/shared.ts';
+import { createIsFromSender, isNote, selectHasSendersCommands } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 
@@ -57,7 +57,7 @@ export function useStorySource(allNotes: readonly PlacedNote[] = NO_NOTES, kept?
     const state = kept ?? live;
     const { story, episodes, lastEpisode, world, shared } = state;
     const past = allNotes.filter((note) => compareMoments(note, shownMoment(state)) <= 0).length;
-    return { story, episodes, lastEpisode, world, shared, past, isUnchanged: selectShared(state) !== null };
+    return { story, episodes, lastEpisode, world, shared, past, isUnchanged: selectHasSendersCommands(state) };
   };
   const { story, episodes, lastEpisode, world, shared, past, isUnchanged } = useThrottled(
     'caption',
