@@ -8,6 +8,7 @@ import {
   findWebKit,
   HEADLESS_SHELL,
   hasChineseFont,
+  hasRsvg,
   main,
   prepare,
   SetupError,
@@ -34,6 +35,12 @@ const PROGRAMS = [
     isHere: hasChineseFont,
     packages: ['fontconfig', 'fonts-noto-cjk'],
     otherwise: 'install Noto Sans CJK',
+  },
+  {
+    name: 'librsvg',
+    isHere: hasRsvg,
+    packages: ['librsvg2-bin', 'fonts-dejavu-core'],
+    otherwise: 'put rsvg-convert in PATH',
   },
   {
     name: 'Python 3',

@@ -4,3 +4,4 @@ export function findChromium(): string | null;
 export function findFirefox(): string | null;
 export function findWebKit(): string | null;
 export function hasChineseFont(): boolean;
+export function hasRsvg(): boolean;

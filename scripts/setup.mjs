@@ -160,6 +160,9 @@ export function hasChineseFont() {
   return Boolean(spawnSync('fc-list', [':lang=zh-cn'], { encoding: 'utf8' }).stdout?.trim());
 }
 
+/** Whether librsvg's command is here. The long suite draws saved SVG files with it. */
+export const hasRsvg = () => spawnSync('rsvg-convert', ['--version']).status === 0;
+
 /** The version of the first `go` in PATH. Null if there is none, or if it's older than 1.22 and can't repeat a seed. */
 export function findGo() {
   const version = spawnSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).stdout?.trim() ?? '';

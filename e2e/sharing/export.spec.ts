@@ -52,7 +52,7 @@ test('a moment is saved as a picture, a video and a diagram', async ({ playgroun
     'three servers and their logs',
   ).toHaveLength(6);
   expect(texts, 'the terms of the entries').toContain('t1');
-  expect(svg).not.toContain('var(');
+  expect(svg.replace(/<style>.*<\/style>/s, '')).not.toContain('var(');
 
   await page.getByRole('spinbutton', { name: 'The last' }).fill('10');
   const video = await save(page, 'Video');

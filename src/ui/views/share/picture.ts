@@ -2,8 +2,9 @@
 
 import { currentLanguage } from '../../../translations/translate.ts';
 import { pendingViews } from '../../lazy/lazyView.ts';
-import { elementToSvg } from './elementToSvg.ts';
 import { pngWithText, slideText, svgText } from './textAlternative.ts';
+import { elementToSvg } from './toSvg/elementToSvg.ts';
+import { BROWSER_TEXT_RULES } from './toSvg/textToSvg.ts';
 
 /** The size of a video frame, and of the slide at the default font size. */
 export const SLIDE_SIZE_PX = { width: 1280, height: 720 } as const;
@@ -20,7 +21,9 @@ export async function slideLoaded(slide: HTMLElement): Promise<void> {
 export async function slideSvg(slide: HTMLElement): Promise<string> {
   await slideLoaded(slide);
   const size = `width="${SLIDE_SIZE_PX.width}" height="${heightOf(slide)}" viewBox="0 0 ${slide.offsetWidth} ${slide.offsetHeight}"`;
-  return `<svg xmlns="http://www.w3.org/2000/svg" ${size} xml:lang="${currentLanguage()}">${svgText(slideText(slide))}<style>${await typefaces()}</style>${elementToSvg(slide)}</svg>`;
+  // Only browsers read the rules within `@supports`.
+  const style = `<style>@supports (--size:0){${await typefaces()}${BROWSER_TEXT_RULES}}</style>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${size} text-rendering="geometricPrecision" xml:lang="${currentLanguage()}">${svgText(slideText(slide))}${style}${elementToSvg(slide)}</svg>`;
 }
 
 /** Returns a PNG file at twice the slide's width and height. */
@@ -72,7 +75,8 @@ async function loadTypefaces(): Promise<string> {
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);
   const texts = rules.map(async (rule) => {
-    const [, file = ''] = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src')) ?? [];
+    const [, file] = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src')) ?? [];
+    if (file === undefined) return rule.cssText; // It names a local font.
     const answer = await fetch(new URL(file, rule.parentStyleSheet?.href ?? location.href));
     const bytes = new Uint8Array(await answer.arrayBuffer());
     const data = btoa(bytes.reduce((letters, byte) => letters + String.fromCharCode(byte), ''));

@@ -1,0 +1,67 @@
+// Writes the tags, lengths and colours of an SVG file. Drawing programs know only those of SVG 1.1.
+import { escapeXml } from '../textAlternative.ts';
+
+/** An attribute whose value is undefined is left out. */
+export type Attributes = Readonly<Record<string, string | number | undefined>>;
+
+/** Converts a rectangle on the screen to the coordinates in which it is written. */
+export type Locate = (rect: DOMRect) => DOMRect;
+
+/** Builds the element as a string, because the page's Content Security Policy forbids inline styles. */
+export function tag(name: string, attributes: Attributes, content = ''): string {
+  const written = Object.entries(attributes)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => ` ${key}="${escapeXml(`${value}`)}"`);
+  return `<${name}${written.join('')}>${content}</${name}>`;
+}
+
+export const rounded = (length: number): number => Math.round(length * 100) / 100;
+
+/** Returns the number in a computed length. A keyword, such as `normal`, counts as 0. */
+export const pixels = (length: string): number => Number.parseFloat(length) || 0;
+
+/** A negative `inset` enlarges the rectangle. */
+export const rectAttributes = ({ x, y, width, height }: DOMRect, inset = 0): Attributes => ({
+  x: rounded(x + inset),
+  y: rounded(y + inset),
+  width: rounded(Math.max(0, width - 2 * inset)),
+  height: rounded(Math.max(0, height - 2 * inset)),
+});
+
+/** Matches a computed colour within a longer value, such as a shadow. */
+export const COLOR = /(?:rgba?|color|oklab|oklch)\([^)]*\)/;
+
+interface Color {
+  readonly hex: string;
+  readonly alpha: number;
+}
+
+const parsedColors = new Map<string, Color>();
+
+/** Lets the browser convert a computed colour to sRGB, because `color-mix` can give one in any colour space. */
+function parseColor(computed: string): Color {
+  const known = parsedColors.get(computed);
+  if (known) return known;
+  const probe = document.head.appendChild(document.createElement('span'));
+  probe.style.color = `color-mix(in srgb, ${computed}, ${computed})`;
+  probe.style.setProperty('forced-color-adjust', 'none');
+  const numbers = getComputedStyle(probe).color.match(/-?\d[\d.e-]*/g) ?? [];
+  const [red = 0, green = 0, blue = 0, alpha = 1] = numbers.map((number) => Math.min(1, Math.max(0, Number(number))));
+  probe.remove();
+  const bytes = [red, green, blue].map((share) => Math.round(share * 255));
+  const color = { hex: `#${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}`, alpha };
+  parsedColors.set(computed, color);
+  return color;
+}
+
+export const isVisiblePaint = (computed: string): boolean =>
+  computed.startsWith('url') || (COLOR.test(computed) && parseColor(computed).alpha > 0);
+
+/** Returns the attributes for a computed paint: `none`, a reference, or a hex colour whose opacity stands apart. */
+export function paint(name: 'fill' | 'stroke' | 'stop-color', computed: string, opacity = 1): Attributes {
+  if (name !== 'stop-color' && !isVisiblePaint(computed)) return { [name]: 'none' };
+  const reference = /#[^")]+/.exec(computed)?.[0];
+  const { hex, alpha } = reference ? { hex: `url(${reference})`, alpha: 1 } : parseColor(computed);
+  const total = Math.round(alpha * opacity * 1000) / 1000;
+  return { [name]: hex, [`${name.replace('-color', '')}-opacity`]: total < 1 ? total : undefined };
+}
