@@ -280,3 +280,23 @@ test('going to the address of a playing run keeps the run, but a new tab starts 
   await page.goBack();
   await expect(page.locator('.lesson-text')).toBeVisible();
 });
+
+test('going to the address of a paused run leaves it the user’s own', async ({ playground, page }) => {
+  await playground.open('');
+  await playground.area('Play');
+  await playground.command('crash n2');
+  await expect(playground.story).toContainText('You crashed');
+  await playground.standsStill();
+  await expect(page).toHaveURL(/&[st]=/);
+  await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        // The focus leaves for the address bar first.
+        dispatchEvent(new Event('blur'));
+        addEventListener('popstate', resolve);
+        location.replace(location.href);
+      }),
+  );
+  await expect.poll(() => page.evaluate(() => history.state?.entry)).toBe(1);
+  await expect(playground.story).toContainText('You crashed');
+});

@@ -6,6 +6,12 @@ import { addressFragment } from './address.ts';
 /** The least time between two updates. Safari, the strictest browser, has allowed as few as 100 in 30 s. */
 const UPDATE_INTERVAL_MS = 400;
 
+let writtenFragment = '';
+
+/** Whether the address bar already had this fragment for what is shown, so that going to it has added no history entry. */
+export const isShownFragment = (hash: string): boolean =>
+  hash !== '' && hash === writtenFragment && hash === addressFragment(pageStore.getState());
+
 /** Starts the updates, and returns a function that asks for one. None is made while `mayUpdate` is false. */
 export function watchAddressBar(mayUpdate: () => boolean): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -16,7 +22,8 @@ export function watchAddressBar(mayUpdate: () => boolean): () => void {
     const state = pageStore.getState();
     // The address stays while the page says what is wrong with it, or asks about its code.
     if (!mayUpdate() || state.fault !== null || state.dialog === 'code') return;
-    replaceUrlFragment(addressFragment(state));
+    writtenFragment = addressFragment(state);
+    replaceUrlFragment(writtenFragment);
   }
 
   function schedule(): void {

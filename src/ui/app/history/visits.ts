@@ -26,7 +26,7 @@ import { showArea } from '../../store/view.ts';
 import { applyLanguageFromUrl } from '../language.ts';
 import { openFromUrl, servedFileToken } from '../openFromUrl.ts';
 import { session } from '../pageSession.ts';
-import { watchAddressBar } from './addressBar.ts';
+import { isShownFragment, watchAddressBar } from './addressBar.ts';
 import { keepRun } from './areaRuns.ts';
 import { toFile } from './keptLogs.ts';
 import { pendingNavigation, queueNavigation } from './navigationQueue.ts';
@@ -118,6 +118,9 @@ export const warnIfResumedOld = (): void => warnIfOld(STORAGE_KEYS.visit(entry))
 
 /** Restores the history entry that the browser has moved to. A null `state` means that the user edited the URL. */
 export async function handlePopState(state: unknown): Promise<void> {
+  // Enter in the address bar of a paused run only erases the entry's number.
+  if (state === null && openingEntries === 0 && isShownFragment(location.hash))
+    return markHistoryEntry(entry, 'replaceState');
   // An entry that was passed before it had opened keeps its visit.
   const left = openingEntries === 0 ? entry : null;
   const number = historyEntryNumber(state);
