@@ -132,6 +132,42 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('#root:has([data-node])', /voted twice in term 1/);
   },
 
+  async 'a saved picture has each text of the stage in its place'({ driver, open, click, sees }) {
+    await open('#v=1&p=figure-8&at=145.660', '#root[data-step="145"] [data-node]');
+    await click('button', 'Share this moment');
+    await click('summary', 'Picture or video');
+    await sees('.slide text', '3 of 5 votes');
+    await driver.evaluate(() => {
+      // The file's text goes into the page, in place of a download.
+      const output = document.head.appendChild(document.createElement('output'));
+      HTMLAnchorElement.prototype.click = () => {};
+      URL.createObjectURL = (file) => {
+        void (file as Blob).text().then((text) => output.append(text.replace(/<style>.*<\/style>/s, '')));
+        return '';
+      };
+    }, null);
+    await click('button', 'SVG');
+    await sees('head > output', '</svg>');
+    const misplaced = await driver.evaluate(() => {
+      const file = document.querySelector('head > output')?.textContent ?? '';
+      const saved = [...file.matchAll(/<text x="(.*?)"[^>]* y="(.*?)"[^>]*>([^<]*)<\/text>/g)];
+      const shown = [...document.querySelectorAll<SVGTextElement>('.slide text:not(:has(tspan))')];
+      return shown
+        .filter((text) => {
+          const { x, y, width, height } = text.getBBox();
+          const isWithin = (at: number, from: number, size: number) => at > from - 3 && at < from + size + 3;
+          return !saved.some(
+            ([, left, baseline, words]) =>
+              words === text.textContent &&
+              isWithin(Number(left), x, width) &&
+              isWithin(Number(baseline), y + 0.7 * height, 0.15 * height),
+          );
+        })
+        .map(({ textContent }) => textContent);
+    }, null);
+    expect(misplaced).toEqual([]);
+  },
+
   async 'the space-time diagram is painted'({ driver, open, colours }) {
     await open(`${CALLED.link}&tab=spacetime`, '.spacetime-picture canvas');
     const box = await driver.evaluate(

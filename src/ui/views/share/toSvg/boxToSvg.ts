@@ -1,5 +1,15 @@
 // Converts a CSS box to SVG shapes: its shadows, background, border and outline.
-import { type Attributes, COLOR, isVisiblePaint, paint, pixels, rectAttributes, rounded, tag } from './markup.ts';
+import {
+  type Attributes,
+  COLOR,
+  isVisiblePaint,
+  paint,
+  pixels,
+  rectAttributes,
+  rounded,
+  shrunk,
+  tag,
+} from './markup.ts';
 
 /** Supports shadows without blur: a ring around the box, or a line along its lower edge. */
 export function boxToSvg(style: CSSStyleDeclaration, box: DOMRect): string {
@@ -37,7 +47,7 @@ function roundedRect(style: CSSStyleDeclaration, box: DOMRect, inset: number, lo
   const side = Math.min(box.width, box.height);
   const corner = Math.min(side / 2, radius.endsWith('%') ? (pixels(radius) * side) / 100 : pixels(radius));
   const rx = corner > 0 ? Math.max(0, rounded(corner - inset)) : undefined;
-  return tag('rect', { ...rectAttributes(box, inset), rx, ...look });
+  return tag('rect', { ...rectAttributes(shrunk(box, inset)), rx, ...look });
 }
 
 /** The lengths of a dash and of a gap, in widths of the line. */

@@ -1,5 +1,5 @@
 // Copies an SVG element of the page, with its computed styles as attributes. Each shape gets all its own, and inherits none.
-import { type Attributes, isVisiblePaint, type Locate, paint, pixels, rounded, tag } from './markup.ts';
+import { type Attributes, isVisiblePaint, paint, pixels, rounded, tag, union } from './markup.ts';
 import { textToSvg } from './textToSvg.ts';
 
 /** Attributes that only matter in the live page, or that are written anew from the computed style. */
@@ -11,7 +11,7 @@ export function copySvg(element: Element, place: Attributes = {}): string {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.opacity === '0' || element instanceof SVGTitleElement) return '';
   const shared = { opacity: style.opacity === '1' ? undefined : style.opacity, ...transformOf(element, style) };
-  if (element instanceof SVGTextElement) return group(shared, copyText(element, localCoordinates(element)));
+  if (element instanceof SVGTextElement) return group(shared, copyText(element));
   const own = [...element.attributes].filter(({ name }) => !DROPPED_ATTRIBUTES.test(name));
   const attributes = { ...Object.fromEntries(own.map(({ name, value }) => [name, value])), ...shared, ...place };
   if (element instanceof SVGGeometryElement) {
@@ -58,19 +58,29 @@ function paintsOf(style: CSSStyleDeclaration, dashPx = 1): Attributes {
   };
 }
 
-/** No text in our pictures is rotated, so two corners are enough. */
-function localCoordinates(text: SVGTextElement): Locate {
-  const { a = 1, d = 1, e = 0, f = 0 } = text.getScreenCTM() ?? {};
-  return ({ x, y, width, height }) => new DOMRect((x - e) / a, (y - f) / d, width / a, height / d);
-}
+const textNodesIn = (node: Node): Text[] => (node instanceof Text ? [node] : [...node.childNodes].flatMap(textNodesIn));
 
-/** Copies a `text` or a `tspan`. */
-function copyText(element: Element, locate: Locate): string {
-  const style = getComputedStyle(element);
-  if (style.display === 'none' || style.visibility !== 'visible') return '';
-  const convert = (child: Node): string => {
-    if (child instanceof Text) return textToSvg(child, { style, locate, paints: paintsOf(style) });
-    return child instanceof SVGTSpanElement ? copyText(child, locate) : '';
-  };
-  return [...element.childNodes].map(convert).join('');
+/** Firefox and WebKit measure a `Range` within SVG wrongly, so this asks the element where its characters are. */
+function copyText(text: SVGTextElement): string {
+  const nodes = textNodesIn(text).filter((node) => !node.parentElement?.matches('title'));
+  const all = nodes.map(({ data }) => data).join('');
+  const count = text.getNumberOfChars();
+  // The element doesn't count spaces that have collapsed.
+  const characterAt = (offset: number): number =>
+    count === all.length ? offset : all.slice(0, offset).replace(/^ +| (?= )/g, '').length;
+  let nodeOffset = 0;
+  return nodes
+    .map((node) => {
+      const offset = nodeOffset;
+      nodeOffset += node.length;
+      const style = getComputedStyle(node.parentElement ?? text);
+      function measure(start: number, end: number): DOMRect[] {
+        const ends = [start, end - 1].map((at) => Math.min(count - 1, characterAt(offset + at)));
+        const extents = ends.map((character) => text.getExtentOfChar(character));
+        return [union(extents.map(({ x, y, width, height }) => new DOMRect(x, y, width, height)))];
+      }
+      const isShown = count > 0 && style.visibility === 'visible';
+      return isShown ? textToSvg(node, { style, measure, paints: paintsOf(style) }) : '';
+    })
+    .join('');
 }

@@ -2,8 +2,11 @@
 // A `::before` or `::after` must be an empty box with an absolute position.
 import { boxToSvg, outlineToSvg } from './boxToSvg.ts';
 import { copySvg } from './copySvg.ts';
-import { type Locate, paint, pixels, rectAttributes, rounded, tag } from './markup.ts';
+import { paint, pixels, rectAttributes, rounded, shrunk, tag } from './markup.ts';
 import { textToSvg } from './textToSvg.ts';
+
+/** Converts a rectangle on the screen to the coordinates of the exported element, which may be scaled. */
+type Locate = (rect: DOMRect) => DOMRect;
 
 export function elementToSvg(part: HTMLElement): string {
   const whole = part.getBoundingClientRect();
@@ -36,8 +39,8 @@ function convertElement(element: Element, context: Context): string {
   if (style.display === 'none' || style.visibility === 'hidden' || element.matches('.unseen')) return '';
   const box = context.locate(element.getBoundingClientRect());
   const content =
-    element instanceof SVGElement
-      ? copySvg(element, rectAttributes(box, pixels(style.borderTopWidth)))
+    element instanceof SVGSVGElement
+      ? copySvg(element, rectAttributes(shrunk(box, pixels(style.borderTopWidth))))
       : convertContent(element, style, box, context);
   const svg = boxToSvg(style, box) + content;
   context.layers?.push({ z: OUTLINE_Z, svg: outlineToSvg(style, box) });
@@ -55,8 +58,9 @@ function convertContent(element: Element, style: CSSStyleDeclaration, box: DOMRe
   const ellipsisAt = hasEllipsis ? box.right - pixels(style.paddingRight) : outer.ellipsisAt;
   const convert = (child: Node): string => {
     if (child instanceof Element) return convertElement(child, { locate, layers, ellipsisAt });
-    const paints = paint('fill', style.color);
-    return child instanceof Text ? textToSvg(child, { style, locate, paints, ellipsisAt }) : '';
+    if (!(child instanceof Text)) return '';
+    const measure = (start: number, end: number): DOMRect[] => rangeBoxes(child, start, end).map(locate);
+    return textToSvg(child, { style, measure, paints: paint('fill', style.color), ellipsisAt });
   };
   const children = [...element.childNodes].map(convert).join('');
   const content = [{ z: 0, svg: children }, ...own]
@@ -66,6 +70,13 @@ function convertContent(element: Element, style: CSSStyleDeclaration, box: DOMRe
   // A box whose content fits gets no clip, which could only cut a text in another font.
   const overflows = element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight;
   return style.overflowX !== 'visible' && overflows && !hasEllipsis ? clipped(content, box) : content;
+}
+
+function rangeBoxes(text: Text, start: number, end: number): DOMRect[] {
+  const range = new Range();
+  range.setStart(text, start);
+  range.setEnd(text, end);
+  return [...range.getClientRects()].filter(({ width }) => width > 0);
 }
 
 function clipped(content: string, box: DOMRect): string {

@@ -4,9 +4,6 @@ import { escapeXml } from '../textAlternative.ts';
 /** An attribute whose value is undefined is left out. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** Converts a rectangle on the screen to the coordinates in which it is written. */
-export type Locate = (rect: DOMRect) => DOMRect;
-
 /** Builds the element as a string, because the page's Content Security Policy forbids inline styles. */
 export function tag(name: string, attributes: Attributes, content = ''): string {
   const written = Object.entries(attributes)
@@ -21,11 +18,21 @@ export const rounded = (length: number): number => Math.round(length * 100) / 10
 export const pixels = (length: string): number => Number.parseFloat(length) || 0;
 
 /** A negative `inset` enlarges the rectangle. */
-export const rectAttributes = ({ x, y, width, height }: DOMRect, inset = 0): Attributes => ({
-  x: rounded(x + inset),
-  y: rounded(y + inset),
-  width: rounded(Math.max(0, width - 2 * inset)),
-  height: rounded(Math.max(0, height - 2 * inset)),
+export const shrunk = ({ x, y, width, height }: DOMRect, inset: number): DOMRect =>
+  new DOMRect(x + inset, y + inset, Math.max(0, width - 2 * inset), Math.max(0, height - 2 * inset));
+
+export function union(boxes: readonly DOMRect[]): DOMRect {
+  const x = Math.min(...boxes.map(({ left }) => left));
+  const y = Math.min(...boxes.map(({ top }) => top));
+  const width = Math.max(...boxes.map(({ right }) => right)) - x;
+  return new DOMRect(x, y, width, Math.max(...boxes.map(({ bottom }) => bottom)) - y);
+}
+
+export const rectAttributes = ({ x, y, width, height }: DOMRect): Attributes => ({
+  x: rounded(x),
+  y: rounded(y),
+  width: rounded(width),
+  height: rounded(height),
 });
 
 /** Matches a computed colour within a longer value, such as a shadow. */

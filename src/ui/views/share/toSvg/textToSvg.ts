@@ -1,7 +1,7 @@
 // Converts a text node of HTML or SVG to `text` elements, each where the browser has placed it. Drawing programs ignore much of
 // what places a text in a browser, such as `dominant-baseline` and `word-spacing`, and they use other fonts.
 import { escapeXml } from '../textAlternative.ts';
-import { type Attributes, type Locate, paint, pixels, rectAttributes, rounded, tag } from './markup.ts';
+import { type Attributes, paint, pixels, rectAttributes, rounded, tag, union } from './markup.ts';
 
 /**
  * The fonts for programs that can't load the embedded ones. Linux has the first of each pair, and Windows and macOS have the
@@ -29,7 +29,8 @@ const STRIKE_EM = 0.32;
 interface TextLook {
   /** The computed style of the text's parent. */
   readonly style: CSSStyleDeclaration;
-  readonly locate: Locate;
+  /** Returns the boxes of the characters from one offset up to another: at least one box for each line. */
+  readonly measure: (start: number, end: number) => readonly DOMRect[];
   /** The attributes for its fill and stroke. */
   readonly paints: Attributes;
   /** The x at which the text is cut off with an ellipsis. */
@@ -42,10 +43,10 @@ interface Piece {
 }
 
 export function textToSvg(node: Text, look: TextLook): string {
-  const words = findPieces(node, UNBROKEN, look.locate);
+  const words = findPieces(node, UNBROKEN, look.measure);
   const limit = look.ellipsisAt ?? Infinity;
   const isCut = words.some(({ box }) => box.right > limit + 0.05);
-  const pieces = isCut ? withEllipsis(findPieces(node, CHARACTER, look.locate), limit) : words;
+  const pieces = isCut ? withEllipsis(findPieces(node, CHARACTER, look.measure), limit) : words;
   return groupByLine(pieces)
     .map((line) => lineToSvg(line, node, look))
     .join('');
@@ -56,18 +57,20 @@ const UNBROKEN = /(?:[\u2e80-\uffef]|[^ \n\u2e80-\uffef-]*-+|[^ \n\u2e80-\uffef-
 const CHARACTER = /[^ \n]\p{M}*[ \n]*/gu;
 
 /** Measures each match. If the browser has wrapped a word that is longer than a line, it measures each character. */
-function findPieces(node: Text, pattern: RegExp, locate: Locate): Piece[] {
-  const range = new Range();
+function findPieces(node: Text, pattern: RegExp, measure: TextLook['measure']): Piece[] {
   const pieces: Piece[] = [];
   for (const { 0: text, index } of node.data.matchAll(pattern)) {
-    range.setStart(node, index);
-    range.setEnd(node, index + text.replace(/[ \n]+$/, '').length);
-    const lines = new Set([...range.getClientRects()].filter(({ width }) => width > 0).map(({ y }) => Math.round(y)));
-    if (lines.size > 1 && pattern !== CHARACTER) return findPieces(node, CHARACTER, locate);
-    if (lines.size > 0) pieces.push({ text, box: locate(range.getBoundingClientRect()) });
+    const boxes = measure(index, index + text.replace(/[ \n]+$/, '').length);
+    const [first] = boxes;
+    if (!first) continue;
+    const isWrapped = boxes.some((box) => !isSameLine(box, first));
+    if (isWrapped && pattern !== CHARACTER) return findPieces(node, CHARACTER, measure);
+    pieces.push({ text, box: union(boxes) });
   }
   return pieces;
 }
+
+const isSameLine = (a: DOMRect, b: DOMRect): boolean => Math.abs(a.y - b.y) < a.height / 2;
 
 /** Only the fixed-width font is ever cut, so the ellipsis takes the place of one character. */
 function withEllipsis(characters: readonly Piece[], limit: number): Piece[] {
@@ -79,17 +82,15 @@ function groupByLine(pieces: readonly Piece[]): Piece[][] {
   const lines: Piece[][] = [];
   for (const piece of pieces) {
     const line = lines.at(-1);
-    if (line?.[0] && Math.abs(line[0].box.y - piece.box.y) < piece.box.height / 2) line.push(piece);
+    if (line?.[0] && isSameLine(line[0].box, piece.box)) line.push(piece);
     else lines.push([piece]);
   }
   return lines;
 }
 
 function lineToSvg(line: readonly Piece[], node: Text, { style, paints }: TextLook): string {
-  const left = Math.min(...line.map(({ box }) => box.left));
-  const width = Math.max(...line.map(({ box }) => box.right)) - left;
-  const [{ box } = { box: new DOMRect() }] = line;
-  const baseline = box.y + box.height * ascentShare(style);
+  const { left, top, width, height } = union(line.map(({ box }) => box));
+  const baseline = top + height * ascentShare(style);
   const words = line.map(({ text }) => text).join('');
   const squeeze = node.parentElement?.matches('[textLength][lengthAdjust]')
     ? width / naturalWidth(words.trim(), style)
@@ -126,7 +127,7 @@ function anchorOf(node: Text, style: CSSStyleDeclaration): keyof typeof ANCHOR_S
 
 let measuringContext: CanvasRenderingContext2D | undefined;
 
-function measure(text: string, style: CSSStyleDeclaration): TextMetrics {
+function fontMetrics(text: string, style: CSSStyleDeclaration): TextMetrics {
   measuringContext ??= document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
   measuringContext.textRendering = 'geometricPrecision';
   measuringContext.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
@@ -135,13 +136,13 @@ function measure(text: string, style: CSSStyleDeclaration): TextMetrics {
 
 /** Returns the share of a text's box that is above the baseline. */
 function ascentShare(style: CSSStyleDeclaration): number {
-  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measure('x', style);
+  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = fontMetrics('x', style);
   return ascent / (ascent + descent);
 }
 
 /** Returns the width that a text has unless `textLength` squeezes it. */
 const naturalWidth = (words: string, style: CSSStyleDeclaration): number =>
-  measure(words, style).width + (words.split(' ').length - 1) * pixels(style.wordSpacing);
+  fontMetrics(words, style).width + (words.split(' ').length - 1) * pixels(style.wordSpacing);
 
 /** These have no attribute in SVG 1.1. Without them, `!=` would become one sign, and digits would change their width. */
 const FONT_FEATURES = ['font-variant-numeric', 'font-variant-ligatures', 'font-feature-settings'];
