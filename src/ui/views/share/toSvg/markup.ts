@@ -1,4 +1,5 @@
 // Writes the tags, lengths and colours of an SVG file. Drawing programs know only those of SVG 1.1.
+import { clamp } from '../../../figures/geometry.ts';
 import { escapeXml } from '../textAlternative.ts';
 
 /** An attribute whose value is undefined is left out. */
@@ -35,30 +36,14 @@ export const rectAttributes = ({ x, y, width, height }: DOMRect): Attributes => 
   height: rounded(height),
 });
 
-/** Matches a computed colour within a longer value, such as a shadow. */
-export const COLOR = /(?:rgba?|color|oklab|oklch)\([^)]*\)/;
+/** Matches a computed colour in sRGB: `rgb()`, `rgba()`, or the `color(srgb …)` that `color-mix` gives. */
+export const COLOR = /(?:rgba?\(|color\(srgb )[^)]*\)/;
 
-interface Color {
-  readonly hex: string;
-  readonly alpha: number;
-}
-
-const parsedColors = new Map<string, Color>();
-
-/** Lets the browser convert a computed colour to sRGB, because `color-mix` can give one in any colour space. */
-function parseColor(computed: string): Color {
-  const known = parsedColors.get(computed);
-  if (known) return known;
-  const probe = document.head.appendChild(document.createElement('span'));
-  probe.style.color = `color-mix(in srgb, ${computed}, ${computed})`;
-  probe.style.setProperty('forced-color-adjust', 'none');
-  const numbers = getComputedStyle(probe).color.match(/-?\d[\d.e-]*/g) ?? [];
-  const [red = 0, green = 0, blue = 0, alpha = 1] = numbers.map((number) => Math.min(1, Math.max(0, Number(number))));
-  probe.remove();
-  const bytes = [red, green, blue].map((share) => Math.round(share * 255));
-  const color = { hex: `#${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}`, alpha };
-  parsedColors.set(computed, color);
-  return color;
+function parseColor(computed: string): { readonly hex: string; readonly alpha: number } {
+  const [red = 0, green = 0, blue = 0, alpha = 1] = computed.match(/-?\d[\d.e-]*/g)?.map(Number) ?? [];
+  const scale = computed.startsWith('color') ? 255 : 1;
+  const bytes = [red, green, blue].map((value) => clamp(Math.round(value * scale), 0, 255));
+  return { hex: `#${bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')}`, alpha };
 }
 
 export const isVisiblePaint = (computed: string): boolean =>
