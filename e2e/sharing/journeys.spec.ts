@@ -300,3 +300,13 @@ test('going to the address of a paused run leaves it the user’s own', async ({
   await expect.poll(() => page.evaluate(() => history.state?.entry)).toBe(1);
   await expect(playground.story).toContainText('You crashed');
 });
+
+test('an action in place of an undone one of the sender is the reader’s', async ({ playground, page }) => {
+  await playground.open(`#v=1&at=40.300&t=${encodeURIComponent(SENDERS_RUN.replace(/@300.*/, ''))}`);
+  await expect(playground.story).toContainText('The sender crashed n3');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(playground.story).not.toContainText('The sender crashed n3');
+  await playground.command('crash n2');
+  await expect(playground.story).toContainText('You crashed n2');
+  await expect(playground.story).toContainText('The sender made n1');
+});

@@ -14,7 +14,8 @@ import { outcomesText } from '../../wording/story/outcomeTexts.ts';
 import { requestSteps } from '../../wording/story/requestSteps.ts';
 import { count, sentences } from '../../wording/text/richText.ts';
 import { hasStory, type StoryState } from '../store/freePlay.ts';
-import { createIsFromSender, selectHasSendersCommands } from '../store/shared.ts';
+import { selectUserCommands } from '../store/selectors.ts';
+import { createIsFromSender } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
 import { widthInLetters } from '../theme/textWidth.ts';
 import { decisionText } from './runTexts.ts';
@@ -107,7 +108,7 @@ export function storyNews(
   bugTitle: ActionContext['bugTitle'] = String,
 ): { readonly texts: readonly string[]; readonly untold: Untold } {
   if (state.playing && commands.length === 0 && nowMs < untold.dueMs) return { texts: [], untold };
-  const isFromSender = createIsFromSender(state.shared, selectHasSendersCommands(state));
+  const isFromSender = createIsFromSender(state.shared, selectUserCommands(state));
   const past = [
     ...actionTexts(untold.actions, { isFromSender, bugTitle }),
     ...commands.map((command) => ({ step: command.step, text: decisionText(command, state.events) })),

@@ -1,8 +1,11 @@
 // What the page knows about a run that someone has shared: the sender's moment, and the notes of the moment shown.
+import { isEqual } from '../../model/base/isEqual.ts';
+import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import { commandsBefore } from '../../model/scenario/byHand.ts';
-import type { Annotation } from '../../model/scenario/scenario.ts';
+import type { Annotation, UserCommand } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { Action } from '../../model/story.ts';
+import { arrayOrEmpty } from './saved/savedFormat.ts';
 import { selectAnnotations, selectUserCommands } from './selectors.ts';
 import type { SharedMoment } from './sharedMoment.ts';
 import type { PageState } from './store.ts';
@@ -22,16 +25,12 @@ export function selectCommandsJson(state: PageState): string {
   return json;
 }
 
-/** Whether Play shows a received run to which the reader has added no command. Undo makes this true again. */
-export function selectHasSendersCommands(state: PageState): boolean {
+/** Returns the moment at which the tour of a received run ends, unless the reader has changed the run. Undo brings it back. */
+export function selectShared(state: PageState): SharedMoment | null {
   const { shared, screen, recording } = state;
-  if (shared === null || screen.kind !== 'play' || recording !== null) return false;
-  return selectCommandsJson(state) === shared.commands;
+  if (shared === null || shared.isWithoutTour || screen.kind !== 'play' || recording !== null) return null;
+  return selectCommandsJson(state) === shared.commands ? shared : null;
 }
-
-/** Returns the moment at which the tour of a received run ends, unless the reader has changed the run. */
-export const selectShared = (state: PageState): SharedMoment | null =>
-  selectHasSendersCommands(state) && !state.shared?.isWithoutTour ? state.shared : null;
 
 /** Counts the user commands up to the step shown. */
 export function countCommandsDone(state: PageState): number {
@@ -58,10 +57,19 @@ export function notesAtMoment(state: PageState): Note[] {
     .reverse();
 }
 
-/** Returns a test for the actions by hand that came with a link, as opposed to the reader's own. */
-export function createIsFromSender(shared: SharedMoment | null, isUnchanged: boolean): (action: Action) => boolean {
-  return ({ by, ref, at }) =>
-    shared !== null &&
-    by === 'hand' &&
-    (isUnchanged || (ref.step <= shared.step && shared.commands.includes(`"tick":${at},`)));
+/**
+ * Returns a test for the actions by hand that came with a link, as opposed to the reader's own. They are those before the first
+ * of the run's `commands` that differs from the link's.
+ */
+export function createIsFromSender(
+  shared: SharedMoment | null,
+  commands: readonly UserCommand[],
+): (action: Action) => boolean {
+  if (shared === null) return () => false;
+  const sent = arrayOrEmpty(tryParseJson(shared.commands));
+  const firstOwn = commands.findIndex((command, i) => !isEqual(command, sent[i]));
+  const ownTick = commands[firstOwn]?.tick ?? Infinity;
+  // The reader often acts in the millisecond of the sender's last action.
+  const isTickShared = commands[firstOwn - 1]?.tick === ownTick;
+  return ({ by, ref, at }) => by === 'hand' && (at < ownTick || (isTickShared && ref.step <= shared.step));
 }

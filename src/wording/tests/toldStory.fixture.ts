@@ -8,7 +8,8 @@ import type { World } from '../../model/world.ts';
 import { read } from '../../ui/session/page.fixture.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { shownMoment } from '../../ui/session/tour.ts';
-import { createIsFromSender, selectShared } from '../../ui/store/shared.ts';
+import { selectUserCommands } from '../../ui/store/selectors.ts';
+import { createIsFromSender } from '../../ui/store/shared.ts';
 import { currentBlock, earlierBlocks, type StoryBlock, type StorySource } from '../story/blocks.ts';
 import type { StoryRow } from '../story/episodeRows.ts';
 import type { ToldStep } from './storyFacts.fixture.ts';
@@ -26,7 +27,7 @@ export async function storyOfPage({ store, notes: allNotes }: Session): Promise<
   const state = store.getState();
   const { story, world, episodes, lastEpisode, shared } = state;
   const notes = (await allNotes()).filter((note) => compareMoments(note, shownMoment(state)) <= 0);
-  const isFromSender = createIsFromSender(shared, selectShared(state) !== null);
+  const isFromSender = createIsFromSender(shared, selectUserCommands(state));
   return { story: story as Story, world: world as World, episodes, lastEpisode, notes, isFromSender };
 }
 

@@ -68,10 +68,9 @@ async function openQuestion({ text }: Backup): Promise<void> {
 }
 
 /** Opens a run as a pasted link does: Back returns to the run shown, and the page asks before it runs any code. */
-function openRun(link: string, isOwn = false): void {
+function openRun(link: string): void {
   close();
-  if (isOwn) goToOwnRun(link);
-  else location.hash = link;
+  goToOwnRun(link);
 }
 
 export default function SavedWork() {
@@ -176,7 +175,7 @@ function OtherVersion({ copy }: { readonly copy: Backup }): ReactElement {
     const about = of === RUN_KEY ? t`A run from a file` : t`An earlier run of Play`;
     return (
       <Item {...describeRun(text)} about={about} onDelete={onDelete}>
-        <Button className="small" onClick={() => openRun(text, of === REPLACED_RUN_KEY)}>{t`Open this run`}</Button>
+        <Button className="small" onClick={() => openRun(text)}>{t`Open this run`}</Button>
       </Item>
     );
   }

@@ -7,8 +7,8 @@ import type { StorySource } from '../../../wording/story/blocks.ts';
 import { type BugTitle, loadBugTitles } from '../../app/loadBugTitles.ts';
 import { session } from '../../app/pageSession.ts';
 import { shownMoment } from '../../session/tour.ts';
-import { selectAnnotations, selectHeadTick } from '../../store/selectors.ts';
-import { createIsFromSender, isNote, selectHasSendersCommands } from '../../store/shared.ts';
+import { selectAnnotations, selectHeadTick, selectUserCommands } from '../../store/selectors.ts';
+import { createIsFromSender, isNote } from '../../store/shared.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 
@@ -57,14 +57,11 @@ export function useStorySource(allNotes: readonly PlacedNote[] = NO_NOTES, kept?
     const state = kept ?? live;
     const { story, episodes, lastEpisode, world, shared } = state;
     const past = allNotes.filter((note) => compareMoments(note, shownMoment(state)) <= 0).length;
-    return { story, episodes, lastEpisode, world, shared, past, isUnchanged: selectHasSendersCommands(state) };
+    return { story, episodes, lastEpisode, world, shared, past, commands: selectUserCommands(state) };
   };
-  const { story, episodes, lastEpisode, world, shared, past, isUnchanged } = useThrottled(
-    'caption',
-    useShallow(select),
-  );
+  const { story, episodes, lastEpisode, world, shared, past, commands } = useThrottled('caption', useShallow(select));
   const bugTitle = useBugTitle();
-  const isFromSender = useMemo(() => createIsFromSender(shared, isUnchanged), [shared, isUnchanged]);
+  const isFromSender = useMemo(() => createIsFromSender(shared, commands), [shared, commands]);
   const [notes, laterNotes] = useMemo(() => [allNotes.slice(0, past), allNotes.slice(past)] as const, [allNotes, past]);
   return useMemo(
     () => story && world && { story, episodes, lastEpisode, world, notes, laterNotes, bugTitle, isFromSender },
