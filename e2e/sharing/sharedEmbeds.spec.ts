@@ -39,7 +39,7 @@ async function openInHost(page: Page, html: string): Promise<Frame> {
   return page.frames()[1]!;
 }
 
-/** In the frame: lists the parts of the picture that are out of sight, and the controls that the link covers. */
+/** In the frame: lists the parts of the picture that are out of sight, and the controls that the link or another one covers. */
 async function findFaults(picture: string): Promise<string[]> {
   const link = document.querySelector('.whole-page')!;
   const corner = link.getBoundingClientRect();
@@ -53,8 +53,12 @@ async function findFaults(picture: string): Promise<string[]> {
   const hidden = sightings
     .filter(({ intersectionRatio, intersectionRect }) => intersectionRatio < 0.9 || intersectionRect.height < 12)
     .map(({ target }) => target);
-  const covered = [...document.querySelectorAll('button, a, input, select, summary, [role=tab]')].filter((control) => {
+  const CONTROLS = 'button, a, input, select, summary, [role=tab]';
+  const covered = [...document.querySelectorAll(CONTROLS)].filter((control) => {
     const { left, top, right, bottom } = control.getBoundingClientRect();
+    const middle = [(left + right) / 2, (top + bottom) / 2] as const;
+    const uppermost = document.elementFromPoint(...middle)?.closest(CONTROLS);
+    if (uppermost && !control.contains(uppermost) && isHit(control, ...middle)) return true;
     const across = [Math.max(left, corner.left), Math.min(right, corner.right)] as const;
     const down = [Math.max(top, corner.top), Math.min(bottom, corner.bottom)] as const;
     const overlaps = across[1] - across[0] > 1 && down[1] - down[0] > 1;
