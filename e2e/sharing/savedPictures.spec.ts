@@ -13,6 +13,7 @@ const SLIDE = { width: 1280, height: 720 };
 test.use({ viewport: SLIDE, deviceScaleFactor: 2, colorScheme: 'light' });
 
 const LONG_NOTE = `raft 1
+title ${'A title that goes on and on. '.repeat(4)}${'标题很长'.repeat(10)}
 nodes 3
 timeout n1
 await leader n1
@@ -34,7 +35,7 @@ const MOMENTS: readonly { marks: string; link: string; isDark?: boolean; isChine
   { marks: 'a lease, lost messages and a question', link: 'p=leases&stop=2' },
   { marks: 'a job’s outlined files', link: 'p=map-and-reduce&stop=3' },
   { marks: 'Play’s timers and verdicts', link: 'p=figure-8&at=145.660' },
-  { marks: 'a word that wraps', link: `at=26.100&t=${encodeURIComponent(LONG_NOTE)}` },
+  { marks: 'a word that wraps, and a title that is cut', link: `at=26.100&t=${encodeURIComponent(LONG_NOTE)}` },
   { marks: 'causes', link: 'p=figure-8&at=145.660&sel=why145.0' },
   { marks: 'a chart', link: 'chart=measure-reads&runs=2' },
 ];
@@ -147,4 +148,13 @@ test('a group’s name keeps its distance from the first index', async ({ playgr
     }),
   );
   expect(index!.left - name!.right).toBeGreaterThan(12);
+});
+
+test('the preview follows the note, and has room for the longest one', async ({ playground: { page } }) => {
+  await openPreview(page, 'p=figure-8&at=145.660');
+  const note = '这条笔记很长。'.repeat(40);
+  await page.getByRole('dialog').getByRole('textbox').first().fill(note);
+  const sentence = page.locator('.slide-sentence');
+  await expect(sentence).toHaveText(`“${note}”`);
+  expect(await sentence.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
 });

@@ -1,6 +1,6 @@
 // Saves the shown moment as an image, or the time before it as a video, with a preview.
 
-import { useId, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import type { World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
 import { selectIsAskingWhy } from '../../store/selectors.ts';
@@ -32,6 +32,8 @@ export function ImageExport({
     created.setState(pageStateForSlide(state), true);
     return created;
   });
+  // The note can be edited while the preview is open.
+  useEffect(() => store.setState(pageStateForSlide(state), true), [store, state]);
   const slide = useRef<HTMLDivElement>(null);
   const { status, setStatus, isBusy, save } = useFileSaver(name);
   const start = state.story?.opening?.tick ?? 0;
@@ -67,6 +69,7 @@ export function ImageExport({
       max={Math.floor(state.shownAt) - start}
       value={length}
       onChange={({ target }) => setLength(target.value)}
+      onBlur={() => setLength(`${Math.floor(state.shownAt) - from}`)}
     />
   );
   return (

@@ -116,10 +116,11 @@ function Content({ last }: Pick<Props, 'last'>) {
   const servers = serversOf(last);
   const rows = servers.filter(({ group }) => group === servers.at(-1)?.group).length;
   const hasLogs = servers.some(({ raft: { log } }) => log.base + log.entries.size > 0);
-  const isLong = textWidth(sentence, 1, { weight: 650 }) > MAX_LARGE_TEXT_EM;
+  const widthEm = textWidth(sentence, 1, { weight: 650 });
+  const length = widthEm > MAX_TEXT_EM.medium ? ' longest' : widthEm > MAX_TEXT_EM.large ? ' long' : '';
   return (
     <>
-      <p className={isLong ? 'slide-sentence long' : 'slide-sentence'}>{sentence}</p>
+      <p className={`slide-sentence${length}`}>{sentence}</p>
       <Stage
         fallback={SLIDE_LOADING}
         mode="lesson"
@@ -139,8 +140,8 @@ function Content({ last }: Pick<Props, 'last'>) {
   );
 }
 
-/** The text width that fits into two lines of the large font. */
-const MAX_LARGE_TEXT_EM = 70;
+/** The text width that fits into two lines of the large font, and into three of the medium one. */
+const MAX_TEXT_EM = { large: 70, medium: 150 };
 
 /** Returns a user's note, or the lesson's or scenario's caption while it applies, otherwise a description of the cluster's state. */
 function sentenceOf(page: PageState): string {

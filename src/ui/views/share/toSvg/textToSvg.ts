@@ -46,7 +46,7 @@ export function textToSvg(node: Text, look: TextLook): string {
   const words = findPieces(node, UNBROKEN, look.measure);
   const limit = look.ellipsisAt ?? Infinity;
   const isCut = words.some(({ box }) => box.right > limit + 0.05);
-  const pieces = isCut ? withEllipsis(findPieces(node, CHARACTER, look.measure), limit) : words;
+  const pieces = isCut ? withEllipsis(findPieces(node, CHARACTER, look.measure), limit, look.style) : words;
   return groupByLine(pieces)
     .map((line) => lineToSvg(line, node, look))
     .join('');
@@ -72,10 +72,15 @@ function findPieces(node: Text, pattern: RegExp, measure: TextLook['measure']): 
 
 const isSameLine = (a: DOMRect, b: DOMRect): boolean => Math.abs(a.y - b.y) < a.height / 2;
 
-/** Only the fixed-width font is ever cut, so the ellipsis takes the place of one character. */
-function withEllipsis(characters: readonly Piece[], limit: number): Piece[] {
-  const fitting = characters.filter(({ box }) => box.right <= limit);
-  return fitting.map((piece, i) => (i === fitting.length - 1 ? { ...piece, text: '…' } : piece));
+/** The ellipsis takes the place of the first character that would leave no room for it. */
+function withEllipsis(characters: readonly Piece[], limit: number, style: CSSStyleDeclaration): Piece[] {
+  const { width } = fontMetrics('…', style);
+  const kept = characters.slice(
+    0,
+    characters.findIndex(({ box }) => box.right + width > limit),
+  );
+  const last = kept.at(-1)?.box;
+  return last ? [...kept, { text: '…', box: new DOMRect(last.right, last.y, width, last.height) }] : [];
 }
 
 function groupByLine(pieces: readonly Piece[]): Piece[][] {
@@ -87,6 +92,9 @@ function groupByLine(pieces: readonly Piece[]): Piece[][] {
   }
   return lines;
 }
+
+/** Matches spaces that a drawing program would narrow: several in a row, or one that it takes from a Chinese font. */
+const UNEVEN_SPACE = /\S {2}|[\u2e80-\uffef] [\u2e80-\uffef]/;
 
 function lineToSvg(line: readonly Piece[], node: Text, { style, paints }: TextLook): string {
   const { left, top, width, height } = union(line.map(({ box }) => box));
@@ -103,7 +111,7 @@ function lineToSvg(line: readonly Piece[], node: Text, { style, paints }: TextLo
     ...fontAttributes(style),
   };
   const strike = isStruckOut(node.parentElement) ? strikeThrough(left, baseline, width, style, paints) : '';
-  if (line.length > 1 && (pixels(style.wordSpacing) !== 0 || /\S {2}/.test(words))) {
+  if (line.length > 1 && (pixels(style.wordSpacing) !== 0 || UNEVEN_SPACE.test(words))) {
     const spans = line.map(({ text, box: { x } }) =>
       tag('tspan', { x: rounded(left + (x - left) / squeeze) }, escapeXml(text)),
     );
