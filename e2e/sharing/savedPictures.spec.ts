@@ -130,7 +130,7 @@ for (const link of ['p=log-repair&stop=10', 'p=moving-a-shard&stop=5', 'p=shards
     await page.evaluate(() => {
       const struck = [...document.querySelectorAll('.slide :is(s, .failed > .entry-op, .crashed .inner-name)')];
       struck[0]?.setAttribute('data-lost', '');
-      document.adoptedStyleSheets[0]?.insertRule('[data-lost] { text-decoration: none !important }');
+      document.adoptedStyleSheets[0]?.insertRule('[data-lost] { text-decoration-line: none !important }');
       document.adoptedStyleSheets[0]?.insertRule('[data-lost]::after { display: none }');
     });
     const { pixels } = await worstDifference(page, [preview, await page.screenshot()], TOLERANCE);

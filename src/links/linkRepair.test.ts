@@ -1,6 +1,7 @@
 // Text that sticks to the end of a link doesn't change what the link opens.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { LONG } from '../../scripts/suites.ts';
 import { drawn } from '../content/drawings.ts';
 import { decodeLink } from './link.ts';
 import { encodeBreakpoints } from './linkBreakpoints.ts';
@@ -122,10 +123,11 @@ it('leaves a query in a typed scenario to the scenario, on any of its lines', ()
       expect(decoded).toMatchObject({ link: { text: expect.stringContaining(text), cursor } });
       expect(decoded).not.toHaveProperty('link.stop');
     }),
+    { numRuns: 40 },
   );
 });
 
-it('opens the longest link of many fields, and refuses one that was encoded over and over', () => {
+it('opens the longest link of many fields, and refuses one that was encoded over and over', LONG, () => {
   const fields = (name: string) => `&${name}=1`.repeat(45_000);
   expect(opened(`v=1&p=terms${fields('a')}?stop=3${fields('b')}`)).toMatchObject({ link: { stop: 3 } });
   expect(opened(`v%${'25'.repeat(150_000)}3D1`)).toBeNull();

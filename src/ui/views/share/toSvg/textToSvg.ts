@@ -7,7 +7,7 @@ import { type Attributes, paint, pixels, rectAttributes, rounded, tag, union } f
  * The fonts for programs that can't load the embedded ones. Linux has the first of each pair, and Windows and macOS have the
  * second, which is as wide.
  */
-const SUBSTITUTES = { text: ['DejaVu Sans', 'Verdana'], code: ['DejaVu Sans Mono', 'Courier New'] };
+const SUBSTITUTES = { text: ['"DejaVu Sans"', '"Verdana"'], code: ['"DejaVu Sans Mono"', '"Courier New"'] };
 
 /** At these sizes, a line in a substitute is a little shorter than in our font, so that no text runs into another. */
 const SUBSTITUTE_SCALES = { regular: 0.9, bold: 0.82, code: 1 };
@@ -20,7 +20,7 @@ export const BROWSER_TEXT_RULES = [
   'text{font-size:var(--size);font-weight:var(--weight)}',
   ...Object.values(SUBSTITUTES)
     .flat()
-    .map((name) => `@font-face{font-family:"${name}";src:local("${name}");unicode-range:U+0}`),
+    .map((name) => `@font-face{font-family:${name};src:local(${name});unicode-range:U+0}`),
 ].join('');
 
 /** The middle of a strike-through is this far above the baseline. */
@@ -160,7 +160,7 @@ function fontAttributes(style: CSSStyleDeclaration): Attributes {
   const isCode = others.includes('monospace');
   const weight = Number(style.fontWeight) >= 600 ? 'bold' : 'normal';
   const scale = SUBSTITUTE_SCALES[isCode ? 'code' : weight === 'bold' ? 'bold' : 'regular'];
-  const substitutes = SUBSTITUTES[isCode ? 'code' : 'text'].map((name) => `"${name}"`);
+  const substitutes = SUBSTITUTES[isCode ? 'code' : 'text'];
   const features = FONT_FEATURES.map((name) => `${name}:${style.getPropertyValue(name)}`);
   return {
     'font-family': [own, ...substitutes, ...others].join(', ').replaceAll('"', "'"),
