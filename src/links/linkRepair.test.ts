@@ -130,6 +130,7 @@ it('leaves a query in a typed scenario to the scenario, on any of its lines', ()
 it('opens the longest link of many fields, and refuses one that was encoded over and over', LONG, () => {
   const fields = (name: string) => `&${name}=1`.repeat(45_000);
   expect(opened(`v=1&p=terms${fields('a')}?stop=3${fields('b')}`)).toMatchObject({ link: { stop: 3 } });
+  expect(opened(`v=1&p=terms${'&t=x?a=b)'.repeat(40_000)}`)).not.toBeNull();
   expect(opened(`v%${'25'.repeat(150_000)}3D1`)).toBeNull();
 });
 

@@ -80,8 +80,11 @@ function splitFields(fragment: string): Field[] {
  */
 function repairMoment(fields: readonly Field[]): Field[] | null {
   const checksum = fields.find(([name]) => name === 'k')?.[1];
+  // Reading a scenario takes the parser, so only one is read.
+  const scenarioAt = fields.findIndex(([name]) => name === 't');
   for (const [i, [name, value]] of fields.entries()) {
-    const text = name === 't' ? textAfterScenario(value, checksum) : `${name}=${value}`;
+    if (TEXT_FIELDS.includes(name) && i !== scenarioAt) continue;
+    const text = i === scenarioAt ? textAfterScenario(value, checksum) : `${name}=${value}`;
     const [beforeLink = ''] = text.split(SECOND_LINK);
     const start = beforeLink.search(MOMENT);
     if (start >= 0) {
