@@ -20,6 +20,13 @@ describe('the marks of the logs', () => {
     expect(marksAfter('link n1 <> n2 latency 300')).toEqual(['n2: slow link to n1']);
   });
 
+  it('stand on the follower, and never on a leader that has a majority', () => {
+    const led = 'timeout n3\nawait leader n3';
+    expect(marksAfter(`${led}\ncut n1 <> n3`)).toEqual(['n1: cut from n3']);
+    expect(marksAfter(`${led}\ncut n3 > n5`)).toEqual(['n5: cut from n3']);
+    expect(marksAfter(`${led}\ncut n1 <> n2, n3`)).toEqual(['n1: cut from n3', 'n2: cut from n1']);
+  });
+
   it('leave out a partition that the table draws', () => {
     expect(marksAfter('partition n1, n2 | rest', true)).toEqual([]);
     expect(marksAfter('partition n1, n2 | rest')).toHaveLength(2);

@@ -1,5 +1,6 @@
 // What is wrong with each server of a table of logs: its cut and slow links, its slow parts, and its replaced rules.
 import type { NodeId } from '../../../model/base/ids.ts';
+import { reachesMajority } from '../../../model/raft/group.ts';
 import { slowParts } from '../../../model/raft/slowParts.ts';
 import { isCut, linkRule, type ServerNode, type World } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
@@ -29,8 +30,8 @@ export function serverFaults(
   const isSlow = (from: NodeId, to: NodeId) =>
     linkRule(world, from, to).latency[1] >= SLOW_FACTOR * Math.max(1, world.link.latency[1]);
   const linked = isPlain ? [] : servers;
-  const cuts = markedEnds(linked, (a, b) => isCut(world, a, b));
-  const slows = markedEnds(linked, (a, b) => !isCut(world, a, b) && (isSlow(a, b) || isSlow(b, a)));
+  const cuts = markedEnds(world, linked, (a, b) => isCut(world, a, b));
+  const slows = markedEnds(world, linked, (a, b) => !isCut(world, a, b) && (isSlow(a, b) || isSlow(b, a)));
   return servers.map((server, row) => {
     const { id, bugs, ownRules } = server;
     const cut = cuts[row]?.filter((other) => side(other) === side(id)) ?? [];
@@ -51,9 +52,13 @@ export function serverFaults(
 /**
  * Returns for each server the other ends of the faulty links that it marks. Each link is marked once, by the end that is left
  * out. Between two sides of a partition, that is the smaller side, or of equal ones the side without a leader. Within a side,
- * it is the end with fewer faulty links.
+ * it is never a leader that reaches a majority, and otherwise the end with fewer faulty links.
  */
-function markedEnds(servers: readonly ServerNode[], isFaulty: (a: NodeId, b: NodeId) => boolean): NodeId[][] {
+function markedEnds(
+  world: World,
+  servers: readonly ServerNode[],
+  isFaulty: (a: NodeId, b: NodeId) => boolean,
+): NodeId[][] {
   const all = servers.map((server, row) => {
     const side = new Set([server]);
     for (const { id } of side)
@@ -62,6 +67,7 @@ function markedEnds(servers: readonly ServerNode[], isFaulty: (a: NodeId, b: Nod
       id: server.id,
       row,
       faulty: servers.filter((other) => other !== server && isFaulty(server.id, other.id)).length,
+      isWorkingLeader: server.health === 'up' && server.raft.role.kind === 'leader' && reachesMajority(world, server),
       sideSize: side.size,
       sideTop: servers.findIndex((one) => side.has(one)),
       leaderTerm: Math.max(...[...side].map(({ raft }) => (raft.role.kind === 'leader' ? raft.currentTerm : 0))),
@@ -71,6 +77,7 @@ function markedEnds(servers: readonly ServerNode[], isFaulty: (a: NodeId, b: Nod
     (a.sideSize - b.sideSize ||
       a.leaderTerm - b.leaderTerm ||
       b.sideTop - a.sideTop ||
+      Number(a.isWorkingLeader) - Number(b.isWorkingLeader) ||
       a.faulty - b.faulty ||
       b.row - a.row) < 0;
   return all.map((one) =>
