@@ -127,3 +127,17 @@ for (const [view, note, isFolded] of [
     await playground.showDetails();
     await expect(cardOf(page)).toContainText('n3 votes for n1');
   });
+
+test('the logs and the card tell the same refusal, and "Why?" follows its own sentence', async ({
+  playground,
+  page,
+}) => {
+  await playground.open('#v=1&p=figure-7&at=725.660&tab=step');
+  await expect(page.locator('.step-headline')).toContainText('n7 rejects');
+  await expect(page.locator('.log-decisions.over')).toContainText('Refused');
+  await expect(page.locator('.picture-text')).toContainText('n7, Refused');
+  await page.getByRole('button', { name: 'Hide this step' }).click();
+  await expect(page.locator('.log-decisions.over')).toContainText('Accepted');
+  await playground.open('#v=1&p=exactly-once&at=98.659&tab=step');
+  await expect(page.locator('.step-headline')).toContainText('confirmed by 2 of 3. Why? n1 skips entry 4');
+});

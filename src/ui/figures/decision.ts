@@ -56,6 +56,8 @@ export interface DecisionFocus {
   readonly isRecording: boolean;
   /** A story tells what happens, so a heartbeat that only brings the commit index is left out. */
   readonly hasStory?: boolean | undefined;
+  /** The message that has arrived in the marked step. It counts only if nothing is selected. */
+  readonly arrived?: MessageId | undefined;
 }
 
 /** Enough for several round trips among nine servers. */
@@ -92,9 +94,10 @@ export function decisionAt(world: World, allEvents: readonly Event[], focus: Dec
       ? attention(one).includes(request.to) && !isEmpty(one)
       : changesSomething(one, receiver, !focus.hasStory);
   });
-  const selected = all.find(({ request, reply }) =>
-    [request, reply].some((one) => one && messageId(one) === focus.message),
-  );
+  const exchangeOf = (id: MessageId | null | undefined): Exchange | undefined =>
+    id ? all.find(({ request, reply }) => [request, reply].some((one) => one && messageId(one) === id)) : undefined;
+  const ofStep = exchangeOf(focus.arrived);
+  const selected = ofStep && isReplication(ofStep) ? ofStep : exchangeOf(focus.message);
   const recent = events.filter((one) => one.at >= since && one.step >= start);
   const counted = lastCount(recent, focus.servers);
   // An election is over when its winner counts copies.
@@ -107,7 +110,9 @@ export function decisionAt(world: World, allEvents: readonly Event[], focus: Dec
   const tally = focus.isRecording ? null : tallyBeside(exchange, newest);
   // When the leader has decided on a count, the card that it has counted is done.
   const isCounted = tally?.outcome && exchange?.endedAt !== undefined && isGranted(exchange) && !isEmpty(exchange);
-  if (isCounted && !selected) return { ...NO_DECISION, tally };
+  // An idle heartbeat needs no verdict, but another message's would be taken for its own.
+  const isOfOtherMessage = ofStep?.card.kind === 'append' && exchange !== ofStep;
+  if ((isCounted && !selected) || isOfOtherMessage) return { ...NO_DECISION, tally };
   return {
     exchange,
     ownTerm: exchange && receiver ? comparedTerm(exchange, receiver, events, focus.isRecording) : undefined,
@@ -127,6 +132,11 @@ function tallyBeside(exchange: Exchange | null, tally: Tally | null): Tally | nu
 }
 
 const isEmpty = ({ card }: Exchange): boolean => card.kind === 'append' && card.entries.length === 0;
+
+/** Whether an exchange carries entries or a snapshot, or is a heartbeat that was refused or has deleted entries. */
+const isReplication = (exchange: Exchange): boolean =>
+  exchange.card.kind !== 'vote' &&
+  (!isEmpty(exchange) || isGranted(exchange) === false || exchange.truncated !== undefined);
 
 const termOf = ({ request: { message } }: Exchange): Term => ('term' in message && message.term) || 0;
 

@@ -9,7 +9,13 @@ import { selectCheckedKey } from '../store/checkedKey.ts';
 import { selectGroupInFocus, selectLessonGroup } from '../store/groupInFocus.ts';
 import { selectKeepsSessions } from '../store/keepsSessions.ts';
 import { type ReplacedEntries, selectReplacedEntries } from '../store/replacedEntries.ts';
-import { selectIsLesson, selectIsRecording, selectLessonFocus, selectMissingData } from '../store/selectors.ts';
+import {
+  selectIsLesson,
+  selectIsRecording,
+  selectIsStepMarked,
+  selectLessonFocus,
+  selectMissingData,
+} from '../store/selectors.ts';
 import { type SkippedEntries, selectSkippedEntries } from '../store/skippedEntries.ts';
 import type { PageState, Selection } from '../store/store.ts';
 
@@ -26,6 +32,7 @@ export interface PictureSource {
   /** The group of a sharded store whose logs are shown. */
   readonly group: GroupId | null;
   readonly isPlaying: boolean;
+  readonly isStepMarked?: boolean;
   readonly isLesson: boolean;
   readonly isRecording: boolean;
   readonly missing: readonly MissingData[];
@@ -45,6 +52,7 @@ export function pictureSource(state: PageState, world: World, scene: LessonScene
     selection: state.selection,
     group: scene ? selectLessonGroup(state) : selectGroupInFocus(state),
     isPlaying: state.playing,
+    isStepMarked: scene === null && selectIsStepMarked(state),
     isLesson: selectIsLesson(state),
     isRecording: selectIsRecording(state),
     missing: selectMissingData(state),

@@ -12,6 +12,7 @@ import { selectProblemNodes } from '../../store/problem.ts';
 import {
   selectEvents,
   selectIsRecording,
+  selectIsStepMarked,
   selectIsTooFast,
   selectLessonFocus,
   selectSelection,
@@ -46,6 +47,7 @@ function Current({ grid, named, onlyIndex, className }: Props) {
   const selection = usePage(selectSelection);
   const isRecording = usePage(selectIsRecording);
   const hasStory = usePage(selectIsFreePlay) && grid.isBesideRing;
+  const isStepMarked = usePage(selectIsStepMarked) && grid.isBesideRing;
   const isPaused = usePage(selectIsStill);
   const isEvidence = usePage(selectShowsProblem);
   const decision = useMemo(() => {
@@ -59,9 +61,10 @@ function Current({ grid, named, onlyIndex, className }: Props) {
       isRecording,
       hasStory,
       onlyIndex,
+      isStepMarked,
     });
     return shown && grid.isBesideRing ? partBesideRing(shown) : shown;
-  }, [world, events, selection, isRecording, hasStory, grid, named, about, onlyIndex]);
+  }, [world, events, selection, isRecording, hasStory, grid, named, about, onlyIndex, isStepMarked]);
   if (!decision) return null;
   const stop = world?.director.stop;
   const spellsCheck = stop?.step === world?.step && /prevLog(Index|Term)/.test(stop?.action.text ?? '');

@@ -166,11 +166,19 @@ function describeStores(world: World, { group, servers }: LogGroup): readonly st
 }
 
 function describeDecision(source: PictureSource, { servers }: LogGroup): readonly string[] {
-  const { world, events, scene, about, selection, isRecording, isPlaying } = source;
+  const { world, events, scene, about, selection, isRecording, isPlaying, isStepMarked } = source;
   if (isPlaying || isPlainPicture(world)) return [];
   const named = scene?.named.flatMap((one) => (one.kind === 'node' ? [one.id] : [])) ?? [];
   const pointed = about?.kind === 'entry' ? about.index : null;
   const onlyIndex = scene?.hides.includes('messages') ? pointed : undefined;
-  const decision = shownDecision(world, events, { servers, named, about, selection, isRecording, onlyIndex });
+  const decision = shownDecision(world, events, {
+    servers,
+    named,
+    about,
+    selection,
+    isRecording,
+    onlyIndex,
+    isStepMarked,
+  });
   return decision ? decisionLines(decision, !scene?.hides.includes('terms')).map(withFullStop) : [];
 }

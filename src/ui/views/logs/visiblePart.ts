@@ -1,8 +1,10 @@
 // Leaves out the parts of a decision that a lesson's stop doesn't speak of, that would answer its question, or that the ring shows.
 
-import type { LogIndex, NodeId } from '../../../model/base/ids.ts';
+import type { LogIndex, MessageId, NodeId } from '../../../model/base/ids.ts';
 import type { Event } from '../../../model/event.ts';
+import { messageId } from '../../../model/network/message.ts';
 import { currentPuzzle, type LessonStop } from '../../../model/scenario/director.ts';
+import { eventsOfStep } from '../../../model/stepEvents.ts';
 import type { ServerNode, World } from '../../../model/world.ts';
 import { type Decision, decisionAt, NO_DECISION } from '../../figures/decision.ts';
 import { areVerdictsHidden } from '../../figures/hiddenVerdicts.ts';
@@ -44,6 +46,8 @@ interface TableFocus {
   readonly isRecording: boolean;
   readonly hasStory?: boolean | undefined;
   readonly onlyIndex: LogIndex | null | undefined;
+  /** The ring beside the table has the step's marks. */
+  readonly isStepMarked?: boolean | undefined;
 }
 
 /** Returns the decision that a table of logs shows, if any. */
@@ -51,10 +55,16 @@ export function shownDecision(world: World, events: readonly Event[], focus: Tab
   const { servers, named, about, selection, isRecording, hasStory, onlyIndex } = focus;
   const nodes = selection?.kind === 'node' ? [selection.id] : named;
   const message = selection?.kind === 'message' ? selection.id : null;
-  const whole = decisionAt(world, events, { servers, nodes, message, isRecording, hasStory });
-  const visible = visiblePart(whole, world, events, onlyIndex);
-  // What the reader has selected comes before the stop's subject.
+  // What the reader has selected comes before the step's message and the stop's subject.
   const isChosen = selection?.kind === 'node' || message !== null;
+  const arrived = focus.isStepMarked && !isChosen ? findArrivedMessage(world, events) : undefined;
+  const whole = decisionAt(world, events, { servers, nodes, message, isRecording, hasStory, arrived });
+  const visible = visiblePart(whole, world, events, onlyIndex);
   const decision = about && !isChosen ? partAbout(visible, { about, named, servers }) : visible;
   return decision.exchange || decision.tally ? decision : null;
+}
+
+function findArrivedMessage(world: World, events: readonly Event[]): MessageId | undefined {
+  const arrival = eventsOfStep(events, world.step).find((event) => event.type === 'MessageDelivered');
+  return arrival?.type === 'MessageDelivered' ? messageId(arrival.envelope) : undefined;
 }
