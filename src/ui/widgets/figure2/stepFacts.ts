@@ -29,6 +29,7 @@ const MAIN_EVENTS: readonly EventType[] = [
 const MINOR_EVENTS: readonly EventType[] = [
   'TermAdopted',
   'CommandPerformed',
+  'CommandIgnored',
   'MessageDelivered',
   'TimerFired',
   'WriteDone',
@@ -64,16 +65,20 @@ const REACTIONS: readonly ((event: Event) => boolean)[] = [
   isSkip,
   ({ type }) => type === 'EntriesTruncated',
   (event) => event.type === 'AppendAccepted' && event.added > 0,
-  ({ type }) => type === 'VoteGranted' || type === 'VoteRefused',
+  ({ type }) => type === 'VoteGranted' || type === 'VoteRefused' || type === 'AppendRefused',
 ];
 
-/** Returns the main event and the first reaction of another kind, in their order. A wrong decision stays alone. */
+/**
+ * Returns the main event, the first reaction of another kind and a new snapshot, in their order. A wrong decision stays
+ * alone.
+ */
 export function toldEventsOfStep(events: readonly Event[]): Event[] {
   const main = mainEventOfStep(events);
   if (!main) return [];
   if (isWrong(main)) return [main];
   const [reaction] = REACTIONS.filter((matches) => !matches(main)).flatMap((matches) => events.filter(matches));
-  return events.filter((event) => event === main || event === reaction);
+  const snapshot = events.findLast(({ type }) => type === 'SnapshotTaken');
+  return events.filter((event) => event === main || event === reaction || event === snapshot);
 }
 
 export interface StepRule {

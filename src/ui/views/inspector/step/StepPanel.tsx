@@ -19,7 +19,7 @@ import { mainEventOfStep, ruleOfStep } from '../../../widgets/figure2/stepFacts.
 import { useLastStep } from '../useLastStep.ts';
 import { StepRows } from './StepRows.tsx';
 import { buildStepCard, type StepCard } from './stepCard.ts';
-import { stepHeadline } from './stepHeadline.ts';
+import { type StepHeadline, stepHeadline } from './stepHeadline.ts';
 import '../inspector.css';
 import './step.css';
 
@@ -78,7 +78,7 @@ function StepDetails({ card }: { readonly card: StepCard }): ReactNode {
   return (
     <>
       <div className={main?.wrong || worst ? 'step-event step-wrong' : 'step-event'}>
-        {main && <Headline text={stepHeadline(events)} main={main} />}
+        {main && <Headline {...stepHeadline(events)} main={main} />}
         {!main && card.occasion && (
           <p className="step-headline">{isCaption ? t`The script changes the caption.` : t`The script runs a line.`}</p>
         )}
@@ -91,14 +91,15 @@ function StepDetails({ card }: { readonly card: StepCard }): ReactNode {
 }
 
 /** "Why?" explains the step's main event. */
-function Headline({ text, main }: { readonly text: string; readonly main: Event }): ReactNode {
+function Headline({ beforeWhy, afterWhy, main }: StepHeadline & { readonly main: Event }): ReactNode {
   const { step, n, cause } = main;
   return (
     <p className="step-headline">
-      <span>{text}</span>{' '}
+      <span>{beforeWhy}</span>{' '}
       {cause !== null && (
         <button type="button" className="mention ask" onClick={() => explainEvent({ step, n })}>{t`Why?`}</button>
-      )}
+      )}{' '}
+      {afterWhy && <span>{afterWhy}</span>}
     </p>
   );
 }

@@ -1,6 +1,7 @@
 // Finds what a step has changed, by comparing the inspector's rows of each process before and after it.
 
 import type { LogIndex, NodeId } from '../../../../model/base/ids.ts';
+import { isEqual } from '../../../../model/base/isEqual.ts';
 import { at } from '../../../../model/base/list.ts';
 import { deletedBySnapshot } from '../../../../model/raft/deletedEntries.ts';
 import { type Log, persistedBytes } from '../../../../model/raft/raft.ts';
@@ -87,7 +88,9 @@ const findFact = (facts: readonly Fact[], label: string): Fact | undefined => fa
 
 /** Keeps the values that are new or different. */
 function changedFacts(facts: readonly Fact[], oldFacts: readonly Fact[]): Fact[] {
-  return withPreviousValues(facts, oldFacts)
+  // Values are compared by their names, so a row with one name twice would differ from itself.
+  const differing = facts.filter((row) => !isEqual(row.parts, findFact(oldFacts, row.label)?.parts));
+  return withPreviousValues(differing, oldFacts)
     .map((row) => {
       const oldNames = findFact(oldFacts, row.label)?.parts.map(({ name }) => name) ?? [];
       return { ...row, parts: row.parts.filter(({ name, was }) => was !== null || !oldNames.includes(name)) };
@@ -106,8 +109,8 @@ export const isProgress = ({ label }: Fact): boolean => label === 'nextIndex' ||
 function joinEqualProgress(row: Fact): Fact {
   const [first, second] = row.parts;
   if (!first || !second || !isProgress(row)) return row;
-  const isEqual = row.parts.every(({ text, was }) => was === null && text === first.text);
-  return isEqual ? fact(row.label, first.text, row.about) : row;
+  const areEqual = row.parts.every(({ text, was }) => was === null && text === first.text);
+  return areEqual ? fact(row.label, first.text, row.about) : row;
 }
 
 const currentLog = ({ health, disk, raft }: ServerNode): Log => (health === 'down' ? disk.durable : raft).log;

@@ -3,12 +3,16 @@ import { expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../../../cli/randomRuns/faultScenario.ts';
 import { PRESETS } from '../../../../content/presets/presets.ts';
+import type { Event } from '../../../../model/event.ts';
 import { eventLine } from '../../../../wording/line.ts';
-import { ruleOfStep } from '../../../widgets/figure2/stepFacts.ts';
+import { ruleOfStep, toldEventsOfStep } from '../../../widgets/figure2/stepFacts.ts';
+import { effectsAt } from '../../stage/effects/effects.ts';
 import { findStepMarks } from '../../stage/step/stepMarks.ts';
 import { buildStepCard } from './stepCard.ts';
 import { stepHeadline } from './stepHeadline.ts';
 import { presetStep, stepsOf } from './steps.fixture.ts';
+
+const headlineText = (events: readonly Event[]) => Object.values(stepHeadline(events)).join(' ').trim();
 
 it('tells what the server did with what it got, with the reason or a rule of its own', () => {
   const steps = [
@@ -21,7 +25,7 @@ it('tells what the server did with what it got, with the reason or a rule of its
     ['removed-leader', 77],
   ] as const;
   const told = steps.map(([id, step]) => presetStep(id, step).events);
-  expect(told.map((events) => `${stepHeadline(events)} [${ruleOfStep(events)?.line.id ?? ''}]`)).toMatchInlineSnapshot(`
+  expect(told.map((events) => `${headlineText(events)} [${ruleOfStep(events)?.line.id ?? ''}]`)).toMatchInlineSnapshot(`
     [
       "n1 commits entry 4, confirmed by 2 of 3. n1 skips entry 4 (append cart ,jam): request 2 of c1 has already run. [commit]",
       "n3 gets 2 new entries from n1. n3 commits entries 2 and 3, because the leader has committed that far. [append]",
@@ -37,7 +41,7 @@ it('tells what the server did with what it got, with the reason or a rule of its
 it.each(['"A. B? C"', 'done.', '好。再见', '"Stop! \\"Now. Go"'])('doesn’t end a sentence in the value %s', (value) => {
   const steps = [...stepsOf(`raft 1\nnodes 1\nawait leader\ncall c1 put x ${value}\nawait answered\nend`, 40)];
   const proposal = steps.flatMap(({ events }) => events).findLast(({ type }) => type === 'EntryProposed');
-  expect(stepHeadline([proposal!])).toMatch(/^n1 adds put x .* entry 2[^.]*\.$/);
+  expect(headlineText([proposal!])).toMatch(/^n1 adds put x .* entry 2[^.]*\.$/);
 });
 
 it.each([
@@ -51,9 +55,51 @@ it.each([
   expect(findStepMarks(events, world)).toEqual({ step, actor, paths });
 });
 
+it('puts "Why?" after the sentence of the event that it explains', () => {
+  expect(stepHeadline(presetStep('exactly-once', 98).events)).toEqual({
+    beforeWhy: 'n1 commits entry 4, confirmed by 2 of 3.',
+    afterWhy: expect.stringMatching(/^n1 skips entry 4/),
+  });
+  expect(stepHeadline(presetStep('high-term', 134).events)).toMatchObject({ afterWhy: '' });
+});
+
+it.each([
+  ['a new snapshot', 'snapshot-catch-up', 130, /^n1 adds put city Oslo .* n1 takes a snapshot up to entry \d+/],
+  ['a refusal after stepping down', 'change-too-early', 181, /^n2 steps down .* n2 rejects AppendEntries/],
+])('tells %s', (_, preset, step, text) => {
+  expect(headlineText(presetStep(preset, step).events)).toMatch(text);
+});
+
+it('tells the command that did something, and not the ignored one beside it', LONG, () => {
+  const { events } = presetStep('storm', 2997);
+  expect(events.map(({ type }) => type)).toContain('CommandIgnored');
+  expect(headlineText(events)).not.toContain('Nothing happened');
+});
+
+it('leaves a wrong decision alone', () => {
+  const { events } = presetStep('answer-before-disk', 70);
+  expect(events.some((event) => event.type === 'AppendAccepted' && event.added > 0)).toBe(true);
+  expect(toldEventsOfStep(events)).toEqual([events.find(({ wrong }) => wrong)]);
+});
+
+it('draws no band for the waiting messages that a crash loses', () => {
+  const text = 'raft 1\nnodes 3 network labrpc\ntimeout n1\nawait applied 1 on 3\npause n2\nwait 200\ncrash n2';
+  const { events, world } = [...stepsOf(text, 60)].find((step) =>
+    step.events.some(({ type }) => type === 'NodeCrashed'),
+  )!;
+  expect(events.map(({ type }) => type)).toContain('MessageLost');
+  expect(findStepMarks(events, world)).toMatchObject({ actor: 'n2', paths: [] });
+});
+
+it('lets the band of a random loss reach its burst, at the receiver', () => {
+  const { events, world } = presetStep('lossy-network', 10);
+  expect(findStepMarks(events, world)?.paths).toEqual([{ from: 'n2', to: 'n4', endsEarly: false }]);
+  expect(effectsAt(events, world.now, 1, world)).toMatchObject([{ kind: 'lost', isAtCut: false }]);
+});
+
 it('quotes no rule about clients for an entry that a leader adds by itself', () => {
   const { events } = presetStep('join-and-leave', 809);
-  expect([stepHeadline(events), ruleOfStep(events)]).toEqual([expect.stringContaining('shard 2'), null]);
+  expect([headlineText(events), ruleOfStep(events)]).toEqual([expect.stringContaining('shard 2'), null]);
 });
 
 /** What a card must say to quote each rule. */
@@ -77,14 +123,18 @@ function problemsIn(steps: ReturnType<typeof stepsOf>, seen: Set<string>) {
     const { events, world } = step;
     const card = buildStepCard(step, null);
     const marks = findStepMarks(events, world);
-    const headline = stepHeadline(events);
+    const headline = headlineText(events);
     const fail = (what: string) => problems.push(`${what}: ${headline} ${events.map(eventLine).join(' | ')}`);
     const shown = [...card.got, ...card.held, ...(card.actor ? [] : card.lost)];
     const senders = (messages: readonly { from: string }[]) =>
       [...new Set(messages.map(({ from }) => from))].sort().join();
     if ((marks?.actor ?? null) !== card.actor) fail('another actor');
     if (senders(marks?.paths ?? []) !== senders(shown)) fail('another sender');
+    if (headline.includes('Nothing happened') && card.changed.length > 0) fail('a change');
     if (events.some(({ wrong }) => wrong)) continue;
+    if (events.some(({ type }) => type === 'SnapshotTaken') && !headline.includes('takes a snapshot'))
+      fail('no snapshot');
+    if (events.some(({ type }) => type === 'AppendRefused') && !headline.includes(' rejects ')) fail('no refusal');
     const due = [
       events.some((event) => event.type === 'EntryApplied' && event.repeated) && ' skips ',
       events.some(({ type }) => type === 'EntriesTruncated') && ' deletes ',

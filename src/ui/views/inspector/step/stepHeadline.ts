@@ -3,7 +3,7 @@ import type { Event, EventType } from '../../../../model/event.ts';
 import { describeEvent } from '../../../../wording/events/sentence.ts';
 import { sentences, toPlainText } from '../../../../wording/text/richText.ts';
 import { splitOutsideValues } from '../../../../wording/text/valueSentences.ts';
-import { toldEventsOfStep } from '../../../widgets/figure2/stepFacts.ts';
+import { mainEventOfStep, toldEventsOfStep } from '../../../widgets/figure2/stepFacts.ts';
 
 /** These events have their reason in a later sentence, and no rule of Figure 2 gives it. */
 const TOLD_IN_FULL: readonly EventType[] = [
@@ -22,4 +22,16 @@ function eventText(event: Event): string {
   return isInFull ? text : (splitOutsideValues(text, event)[0] ?? '').trimEnd();
 }
 
-export const stepHeadline = (events: readonly Event[]): string => sentences(...toldEventsOfStep(events).map(eventText));
+export interface StepHeadline {
+  /** It ends with the sentence of the main event, which "Why?" explains. */
+  readonly beforeWhy: string;
+  readonly afterWhy: string;
+}
+
+export function stepHeadline(events: readonly Event[]): StepHeadline {
+  const main = mainEventOfStep(events);
+  const told = toldEventsOfStep(events);
+  const texts = told.map(eventText);
+  const end = main ? told.indexOf(main) + 1 : 0;
+  return { beforeWhy: sentences(...texts.slice(0, end)), afterWhy: sentences(...texts.slice(end)) };
+}

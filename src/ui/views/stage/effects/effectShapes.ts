@@ -111,7 +111,7 @@ function messageEnd(
   const look = messageAppearance(message);
   const { edge: color } = messageColors(look);
   const size = look.radius * messageScale(layout);
-  if (effect.kind === 'lost') return burstOn(route.curve, effect.reason === 'cut' ? route.stopAt : 1, size, color);
+  if (effect.kind === 'lost') return burstOn(route.curve, effect.isAtCut ? route.stopAt : 1, size, color);
   const ripple: Shape = { line: 1.5, path: (spread) => circlePath(size * (0.7 + spread)) };
   return { place: pointOnCubic(route.curve, 1), color, opacity: look.light ? 0.5 : 1, shapes: [ripple] };
 }

@@ -47,7 +47,13 @@ describe('marks of what has just happened', () => {
     const operation = { clerk: 'c1' } as Operation;
     const answered = event(1001, 8, { type: 'OperationReturned', operation } as EventBody);
     const crashed = event(1001, 8, { type: 'NodeCrashed', node: 'n2' } as EventBody);
-    const state = { events: [old, now, arrived, answered, crashed], shownAt: 1002, speed: 1 / 20, step: 8 };
+    const state = {
+      events: [old, now, arrived, answered, crashed],
+      shownAt: 1002,
+      speed: 1 / 20,
+      step: 8,
+      world: null,
+    };
     expect(visibleEffects({ ...state, playing: true })).toHaveLength(5);
     expect(visibleEffects({ ...state, playing: false }).map((mark) => mark.event)).toEqual([crashed]);
   });
@@ -65,9 +71,9 @@ describe('marks of what has just happened', () => {
     expect(effectsAt([sent, elected(1000, 7)], 999, 1 / 20)).toEqual([]);
   });
 
-  it('show where a message got lost and why', () => {
+  it('show where a message got lost', () => {
     const lost = event(30, 3, { type: 'MessageLost', envelope: envelope('n1', 'n2', 10, VOTE), reason: 'cut' });
-    expect(effectsAt([lost], 30, 1 / 20)).toMatchObject([{ kind: 'lost', reason: 'cut', envelope: { from: 'n1' } }]);
+    expect(effectsAt([lost], 30, 1 / 20)).toMatchObject([{ kind: 'lost', isAtCut: true, envelope: { from: 'n1' } }]);
   });
 
   it('show whose call to whom has failed', () => {

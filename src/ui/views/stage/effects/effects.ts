@@ -2,11 +2,12 @@
 // the run is paused on a step, the effect shows its first frame.
 
 import type { NodeId, Term } from '../../../../model/base/ids.ts';
-import type { Event } from '../../../../model/event.ts';
+import type { Event, EventOf } from '../../../../model/event.ts';
 import type { TaskKind } from '../../../../model/jobs/mapreduce.ts';
 import { effectOfApplied } from '../../../../model/kv/entryEffect.ts';
 import { isKvWrite } from '../../../../model/kv/opTraits.ts';
-import type { Envelope, LossReason } from '../../../../model/network/message.ts';
+import type { Envelope } from '../../../../model/network/message.ts';
+import { isLostAtCut, type World } from '../../../../model/world.ts';
 import { clamp } from '../../../figures/geometry.ts';
 import type { PageState } from '../../../store/store.ts';
 
@@ -17,7 +18,7 @@ export type EventEffect = { readonly event: Event; readonly age: number } & (
       readonly node: NodeId;
       readonly term: Term;
     }
-  | { readonly kind: 'lost'; readonly envelope: Envelope; readonly reason: LossReason }
+  | { readonly kind: 'lost'; readonly envelope: Envelope; readonly isAtCut: boolean }
   | { readonly kind: 'arrived'; readonly envelope: Envelope }
   | { readonly kind: 'failed'; readonly node: NodeId; readonly server: NodeId }
   | { readonly kind: 'answered'; readonly node: NodeId }
@@ -48,12 +49,17 @@ export const REDUCED_MOTION_SPREAD = 0.35;
 export const REDUCED_MOTION_QUERY = '(prefers-reduced-motion: reduce)';
 
 /** Returns the effects at a time. `speed` is virtual ms per real ms. `events` are in order, newest last. */
-export function effectsAt(events: readonly Event[], shownAt: number, speed: number): readonly EventEffect[] {
+export function effectsAt(
+  events: readonly Event[],
+  shownAt: number,
+  speed: number,
+  world: World | null = null,
+): readonly EventEffect[] {
   const effects: EventEffect[] = [];
   for (let i = events.length - 1; i >= 0 && effects.length < MAX_EFFECTS; i--) {
     const event = events[i] as Event;
     if (event.at < shownAt - MAX_DURATION_MS * speed) break;
-    const happened = effectOf(event);
+    const happened = effectOf(event, world);
     if (!happened || event.at > shownAt) continue;
     const age = effectAge({ kind: happened.kind, event }, shownAt, speed);
     if (age < 1) effects.push({ ...happened, event, age });
@@ -68,10 +74,10 @@ const HIDDEN_WHEN_PAUSED: readonly EventEffect['kind'][] = ['arrived', 'answered
  * like a message or a selection, or cover the leader's name.
  */
 export function visibleEffects(
-  state: Pick<PageState, 'events' | 'shownAt' | 'speed' | 'playing' | 'step'>,
+  state: Pick<PageState, 'events' | 'shownAt' | 'speed' | 'playing' | 'step' | 'world'>,
 ): readonly EventEffect[] {
   const { events, shownAt, speed, playing, step } = state;
-  const all = effectsAt(events, shownAt, speed);
+  const all = effectsAt(events, shownAt, speed, state.world);
   if (playing) return all;
   return all.filter(({ kind, event }) => !HIDDEN_WHEN_PAUSED.includes(kind) && event.step === step);
 }
@@ -93,7 +99,11 @@ export function isSameEffects(a: readonly EventEffect[], b: readonly EventEffect
 // The conditional type applies `Omit` to each case of the union. A plain `Omit` would keep only the shared fields.
 type EffectSubject<E = EventEffect> = E extends EventEffect ? Omit<E, 'event' | 'age'> : never;
 
-function effectOf(event: Event): EffectSubject | null {
+/** Whether a loss is drawn at a cut. Any other is drawn at the receiver. A cut also stops a message for a crashed one. */
+export const isDrawnAtCut = ({ reason, envelope }: EventOf<'MessageLost'>, world: World | null): boolean =>
+  reason === 'cut' || (world !== null && isLostAtCut(world, envelope));
+
+function effectOf(event: Event, world: World | null): EffectSubject | null {
   switch (event.type) {
     case 'BecameLeader':
       return { kind: 'elected', node: event.node, term: event.term };
@@ -108,7 +118,7 @@ function effectOf(event: Event): EffectSubject | null {
     case 'NodeRestarted':
       return { kind: 'restart', node: event.node, term: event.term };
     case 'MessageLost':
-      return { kind: 'lost', envelope: event.envelope, reason: event.reason };
+      return { kind: 'lost', envelope: event.envelope, isAtCut: isDrawnAtCut(event, world) };
     case 'MessageDelivered':
       return { kind: 'arrived', envelope: event.envelope };
     case 'CallFailed':

@@ -3,12 +3,13 @@
 import type { NodeId, StepIndex } from '../../../../model/base/ids.ts';
 import type { Event } from '../../../../model/event.ts';
 import { eventsOfStep, findActor } from '../../../../model/stepEvents.ts';
-import { isLostAtCut, type World } from '../../../../model/world.ts';
+import type { World } from '../../../../model/world.ts';
+import { isDrawnAtCut } from '../effects/effects.ts';
 
 export interface MarkedPath {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The message was lost on its way. One for a crashed process gets as far as that, unless its link is cut. */
+  /** The message was lost at a cut. The band of any other loss reaches its burst, at the receiver. */
   readonly endsEarly: boolean;
 }
 
@@ -30,7 +31,7 @@ export function findStepMarks(recent: readonly Event[], world: World): StepMarks
     .map((event) => ({
       from: event.envelope.from,
       to: event.envelope.to,
-      endsEarly: event.type === 'MessageLost' && (event.reason !== 'down' || isLostAtCut(world, event.envelope)),
+      endsEarly: event.type === 'MessageLost' && isDrawnAtCut(event, world),
     }))
     // One command can drop several messages of a link.
     .filter((path, i, all) => all.findIndex(({ from, to }) => from === path.from && to === path.to) === i);
