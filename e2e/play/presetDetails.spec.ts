@@ -9,7 +9,10 @@ test('refused votes show their reasons, and a snapshot its keys', async ({ playg
   await test.step('Figure 7 gives the reasons for both refused votes', async () => {
     await playground.open(momentUntil(findPresetOrLesson('figure-7')?.text ?? '', 'n7.currentTerm = 8').link);
     const verdicts = page.locator('.ring-verdict, .verdict-list li');
-    for (const reason of [/length 10\s*<\s*length 11/, /term 6\s*<\s*term 7/])
+    for (const reason of [
+      /length 10\s*<\s*length 11|\(entry 10, term 6\) is older than its own \(entry 11, term 6\)/,
+      /term 6\s*<\s*term 7|term 6\) is older than its own \(entry \d+, term 7\)/,
+    ])
       await expect(verdicts.filter({ hasText: reason })).toBeInViewport({ ratio: 0.99 });
   });
 

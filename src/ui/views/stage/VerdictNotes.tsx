@@ -1,18 +1,19 @@
 // Writes the verdicts that have no room on the ring: below a lesson's ring, or below Play's caption.
 import { type ReactNode, useContext, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { plainLines } from '../../figures/decisionTexts.ts';
 import { selectIsStill } from '../../store/stillPicture.ts';
 import { usePage } from '../../store/store.ts';
 import { StageNotesContext } from '../../widgets/StageNotes.tsx';
 import type { PlacedVerdict } from './verdicts/layoutVerdicts.ts';
 import type { RingVerdict } from './verdicts/ringVerdicts.ts';
+import { verdictSentence } from './verdicts/verdictSentence.ts';
 
 interface Props {
   readonly verdicts: readonly RingVerdict[];
   readonly placed: readonly PlacedVerdict[];
   /** The notes take their room from the stage, as in a lesson. */
   readonly resizesStage: boolean;
+  readonly hasTerms: boolean;
 }
 
 /** Only for a still picture, because each note moves what is below it. */
@@ -22,16 +23,12 @@ export function VerdictNotes(props: Props): ReactNode {
   return list && isStill && createPortal(<Notes {...props} />, list);
 }
 
-function Notes({ verdicts, placed, resizesStage }: Props): ReactNode {
+function Notes({ verdicts, placed, resizesStage, hasTerms }: Props): ReactNode {
   // If a note resizes the stage, its card may then fit. It stays all the same, or the two would take turns forever.
   const [kept, setKept] = useState<readonly RingVerdict[]>([]);
   const noted = verdicts.filter(
     (one) => kept.includes(one) || !placed.some(({ node, isWhole }) => node === one.node && isWhole),
   );
   if (resizesStage && noted.some((one) => !kept.includes(one))) setKept(noted);
-  return noted.map(({ node, answer, reasons }) => (
-    <li key={node}>
-      <b translate="no">{node}</b> <span>{plainLines([[answer], ...reasons])}</span>
-    </li>
-  ));
+  return noted.map((verdict) => <li key={verdict.node}>{verdictSentence(verdict, hasTerms)}</li>);
 }

@@ -31,14 +31,11 @@ interface Props {
   readonly notes: readonly Box[];
   /** Gets the boxes of the verdicts, so that the labels of messages can avoid them. */
   readonly onPlaced: (boxes: readonly Box[]) => void;
+  /** False until a lesson has introduced terms. */
+  readonly hasTerms: boolean;
 }
 
-/** `hasTerms` is false until a lesson has introduced terms. */
-export default function Verdicts({
-  world,
-  hasTerms,
-  ...props
-}: Props & { readonly world: World; readonly hasTerms: boolean }) {
+export default function Verdicts({ world, ...props }: Props & { readonly world: World }) {
   const isTooFast = usePage(selectIsTooFast);
   const isRecording = usePage(selectIsRecording);
   const events = usePage(selectEvents);
@@ -49,7 +46,7 @@ export default function Verdicts({
     : hasStory
       ? verdictsBesideStory(world, events, isPlaying)
       : ringVerdicts(world, events, isRecording);
-  const verdicts = useStable(hasTerms ? all : all.map(withoutTerms));
+  const verdicts = useStable(props.hasTerms ? all : all.map(withoutTerms));
   const longLabels = useStable(verdicts.length > 0 ? longLabelsOf(world) : {});
   // A card that dodged moving messages couldn't be read. If there is no place off their routes, they pass above it.
   const pausedAt = usePage((state) => (selectIsStill(state) ? selectShownTime(state) : null));
@@ -79,6 +76,7 @@ const Cards = memo(function Cards({
   longLabels,
   layout,
   onPlaced,
+  hasTerms,
 }: Props & {
   readonly messages: readonly Disc[];
   readonly verdicts: readonly RingVerdict[];
@@ -101,7 +99,12 @@ const Cards = memo(function Cards({
   return (
     <>
       {cards}
-      <VerdictNotes verdicts={verdicts} placed={placed} resizesStage={Boolean(layout.size.isAlone)} />
+      <VerdictNotes
+        verdicts={verdicts}
+        placed={placed}
+        hasTerms={hasTerms}
+        resizesStage={Boolean(layout.size.isAlone)}
+      />
     </>
   );
 });

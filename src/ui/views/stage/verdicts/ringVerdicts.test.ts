@@ -24,6 +24,7 @@ import { layoutStage } from '../layout/layoutStage.ts';
 import { labelObstacles } from '../messages/messageLabels.ts';
 import { layoutVerdicts } from './layoutVerdicts.ts';
 import { type RingVerdict, ringVerdicts, withoutTerms } from './ringVerdicts.ts';
+import { verdictSentence } from './verdictSentence.ts';
 
 interface Moment {
   readonly world: World;
@@ -246,6 +247,19 @@ it.each([
       expect(distances[ids.indexOf(node)]).toBeLessThan(2 * Math.min(...distances));
     }
   }
+});
+
+it('tells a verdict without room in sentences that say whose terms they compare', () => {
+  const told = (moment: Moment, hasTerms = true) =>
+    verdictsOf(moment).map((verdict) => verdictSentence(verdict, hasTerms));
+  const refused = atEnd(`${SETUP}\ndisconnect n3\n${LED}\ncrash n1\nconnect n3\ntimeout n3\ntimeout n3\nwait 15`);
+  expect(told(refused)).toEqual([
+    'n2 doesn’t vote for n3 in term 2: n3’s log (empty) is older than its own (entry 1, term 1).',
+  ]);
+  expect(told(refused, false)).toEqual(['n2 doesn’t vote for n3.']);
+  expect(told(atEnd(`${SETUP}\n${LED}\ncrash n2, n3\ncall c1 put x 1 to n1\nwait 200`))).toEqual([
+    'n1 can’t commit entry 2: it’s confirmed by 1 of 3, which is no majority.',
+  ]);
 });
 
 it('keeps the counts on the small stage of a projector', () => {

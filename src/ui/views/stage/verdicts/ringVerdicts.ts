@@ -1,6 +1,6 @@
 // Picks and words the decisions that the ring shows: at most one for each server, from the values of its events.
 
-import type { NodeId, Term } from '../../../../model/base/ids.ts';
+import type { LogIndex, NodeId, Term } from '../../../../model/base/ids.ts';
 import { at } from '../../../../model/base/list.ts';
 import type { Event, EventOf } from '../../../../model/event.ts';
 import { committedAt, type Ghost } from '../../../../model/ghost.ts';
@@ -33,8 +33,18 @@ import type { Word } from '../../../figures/shapes.ts';
 import { isPlainPicture } from '../../../lessons/plainPicture.ts';
 import { oldLeaders } from '../servers/serverTexts.ts';
 
+/** A leader's entry that a round trip hasn't brought a majority for. No event says that. */
+export interface WaitingEntry {
+  readonly type: 'EntryWaits';
+  readonly index: LogIndex;
+  readonly confirmed: number;
+  /** Null during joint consensus, which has two counts. */
+  readonly voters: number | null;
+}
+
 export interface RingVerdict {
   readonly node: NodeId;
+  readonly source: Event | WaitingEntry;
   /** What the server has decided. */
   readonly answer: Word;
   /** The values that it has compared or counted, line by line. */
@@ -42,6 +52,7 @@ export interface RingVerdict {
 }
 
 type Wording = Pick<RingVerdict, 'answer' | 'reasons'>;
+type Verdict = Omit<RingVerdict, 'node'>;
 
 /** What the verdict of one server is chosen from. */
 interface Context {
@@ -110,14 +121,14 @@ export function verdictsBesideStory(
 }
 
 /** The first wrong decision stays, because later ones often only follow from it. */
-function wrongVerdict(context: Context): Wording | null {
+function wrongVerdict(context: Context): Verdict | null {
   const event = context.events.find(({ wrong }) => wrong?.node === context.server.id);
   if (!event) return null;
   const { answer, reasons } = (isWrongEvent(event) && wordingOf(event, context)) || labelWording(event);
   const marked = isWrongEvent(event) && markIfWrong(answer, event);
-  if (marked) return { answer: marked, reasons };
+  if (marked) return { source: event, answer: marked, reasons };
   // The event is only the nearest one to the mistake, so it isn't called wrong.
-  return { answer: { text: t`Wrong decision`, look: 'wrong' }, reasons: [[answer], ...reasons] };
+  return { source: event, answer: { text: t`Wrong decision`, look: 'wrong' }, reasons: [[answer], ...reasons] };
 }
 
 /** Says what a server did, for an event that has no verdict of its own. */
@@ -126,7 +137,7 @@ function labelWording(event: Event): Wording {
   return { answer: strong(capitalize(verb)), reasons: evidence?.kind === 'words' ? [evidence.words] : [] };
 }
 
-function lastVerdict(context: Context): Wording | null {
+function lastVerdict(context: Context): Verdict | null {
   const { id, raft } = context.server;
   const own = context.events.filter((event) => 'node' in event && event.node === id);
   // What a server has decided in an earlier term, or before it has stood for election, is outdated.
@@ -136,13 +147,18 @@ function lastVerdict(context: Context): Wording | null {
   // stopped by its refusal.
   const hasRefused = context.isPuzzle && current.some(({ type }) => type === 'VoteRefused');
   const stepDown = current.find((event) => event.type === 'BecameFollower' && event.was === 'leader');
-  if (stepDown && !hasRefused && raft.role.kind === 'follower') return wordingOf(stepDown, context);
+  if (stepDown && !hasRefused && raft.role.kind === 'follower') return verdictOn(stepDown, context);
   for (const event of current.toReversed()) {
     if (context.hasStory && isSettled(event, context)) continue;
-    const wording = isRoutine(event, context) || isOvertaken(event, context) ? null : wordingOf(event, context);
-    if (wording) return wording;
+    const verdict = isRoutine(event, context) || isOvertaken(event, context) ? null : verdictOn(event, context);
+    if (verdict) return verdict;
   }
   return null;
+}
+
+function verdictOn(event: Event, context: Context): Verdict | null {
+  const wording = wordingOf(event, context);
+  return wording && { source: event, ...wording };
 }
 
 /** Whether an event is a vote in an election whose winner the server has accepted, or is itself. */
@@ -333,8 +349,8 @@ function waitingEntry({ group, raft: { log, commitIndex, currentTerm } }: Server
   return committed && entry.term < currentTerm && sameEntry(committed.entry, entry) ? undefined : entry;
 }
 
-/** Counts the copies of the entry that a leader waits for, if a round trip hasn't brought a majority. No event says that. */
-function stuckVerdict(server: ServerNode, ghost: Ghost, lastRoundTrip: readonly Event[]): Wording | null {
+/** Counts the copies of the entry that a leader waits for, if a round trip hasn't brought a majority. */
+function stuckVerdict(server: ServerNode, ghost: Ghost, lastRoundTrip: readonly Event[]): Verdict | null {
   const { role, members } = server.raft;
   const index = role.kind === 'leader' && server.health === 'up' ? waitingEntry(server, ghost)?.index : undefined;
   if (index === undefined) return null;
@@ -345,7 +361,12 @@ function stuckVerdict(server: ServerNode, ghost: Ghost, lastRoundTrip: readonly 
   );
   const [holders, lists] = [knownHolders(server, index), votingLists(members)];
   if (isNew || hasMajority(lists, (id) => holders.includes(id))) return null;
-  return { answer: no(t`Can’t commit entry ${index}`), reasons: countLines(holders, lists, confirm) };
+  const voters = members.outgoing ? null : members.voters.length;
+  return {
+    source: { type: 'EntryWaits', index, confirmed: holders.length, voters },
+    answer: no(t`Can’t commit entry ${index}`),
+    reasons: countLines(holders, lists, confirm),
+  };
 }
 
 /** Puts a count such as `3 of 5` into words that say what was counted. */
