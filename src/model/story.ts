@@ -170,7 +170,7 @@ export type Outcome = OutcomeBody & {
   readonly group: GroupId | null;
   /** An earlier event that explains it better than `ref` does. */
   readonly cause?: EventRef;
-  /** The step of an earlier episode under which it's told: that of its fault, or of its request. */
+  /** The step of an earlier episode under which it's told: that of its fault, its request or its failed attempt. */
   readonly home?: StepIndex;
   /** How many equal defeats it stands for, of which it is the last. Default: 1. */
   readonly times?: number;
@@ -202,13 +202,16 @@ export interface OpenRequest {
   readonly op: ClientOp;
   /** The step of the episode that has sent it. */
   readonly episode: StepIndex;
-  /** What has stopped the latest attempt's request or answer on its way. */
-  readonly failure: FailedAttempt | null;
+  /** What has stopped the latest attempt's request or answer on its way, and the step of the episode in which it did. */
+  readonly failure: { readonly attempt: FailedAttempt; readonly episode: StepIndex } | null;
   /** The last copy that was skipped, or 0. */
   readonly skipped: LogIndex;
   readonly isCommitted: boolean;
-  /** What the story has said of its wait. `reason` is a lasting obstacle, or what has become of its entry. */
-  readonly told: 'nothing' | 'attempt' | 'reason';
+  /**
+   * What the story has said of its wait. `reason` is a lasting obstacle, or what has become of its entry. It replaces a failed
+   * attempt, and also a shard's move, which is usually soon over.
+   */
+  readonly told: 'nothing' | 'attempt' | 'move' | 'reason';
   /** `resent`: the client has sent it again after a timeout, or after a leader had appended it. A redirect doesn't count. */
   readonly stage: 'sent' | 'appended' | 'resent';
 }

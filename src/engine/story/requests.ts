@@ -73,8 +73,8 @@ export function afterUndelivered(story: Story, event: EventOf<'MessageLost' | 'M
   const isAtServer = isRequest && !event.envelope.received && (reason === 'down' || reason === 'paused');
   const why = isAtServer ? reason : isCut ? (isRequest ? 'request-cut' : 'answer-cut') : null;
   if (!request || !why) return story;
-  const failure: FailedAttempt = { kind: 'attempt', why, client, server: isRequest ? to : from, isOnly: false };
-  return updateRequest(story, request.op, { failure });
+  const attempt: FailedAttempt = { kind: 'attempt', why, client, server: isRequest ? to : from, isOnly: false };
+  return updateRequest(story, request.op, { failure: { attempt, episode: story.step } });
 }
 
 /** Tells why a request has waited, when its client first has to try again. */
@@ -91,20 +91,20 @@ export function afterRetry(story: Story, event: EventOf<'OperationRetried'>, { b
 }
 
 /** Tells the obstacle that is in a request's way in `world`, or else the `failure` of its attempt. */
-function recordWait(story: Story, op: Op, world: World, event: EventRef, failure: FailedAttempt | null): Story {
+function recordWait(story: Story, op: Op, world: World, event: EventRef, failure: OpenRequest['failure']): Story {
   const present = requestObstacle(world, op, story.request?.op === op ? story.request.entry : null);
-  const obstacle = present && isLasting(present) ? present : failure;
+  const obstacle = present && isLasting(present) ? present : failure?.attempt;
   // The action's own sentence tells of a queue.
   if (!obstacle || obstacle.kind === 'queued') return story;
-  const nodes = 'clientId' in op ? [op.clientId] : [];
-  // A lasting obstacle replaces the line about a failed attempt. A tally may have counted that line already.
+  const told = obstacle.kind === 'attempt' ? 'attempt' : obstacle.kind === 'moving-shard' ? 'move' : 'reason';
+  const before = story.requests.find((request) => request.op === op)?.told ?? 'nothing';
+  // The new line replaces the one before, unless a tally may have counted that already.
+  if (before === told || (before !== 'nothing' && story.tallies.waited)) return story;
   const outcomes = story.outcomes.filter((outcome) => outcome.kind !== 'waited' || outcome.op !== op);
-  const hasAttempt = story.requests.some((request) => request.op === op && request.told === 'attempt');
-  if (hasAttempt && story.tallies.waited) return story;
-  return withOutcomes(
-    updateRequest({ ...story, outcomes }, op, { told: isLasting(obstacle) ? 'reason' : 'attempt' }),
-    outcomeAt(world, event, nodes, { kind: 'waited', op, obstacle }),
-  );
+  const outcome = outcomeAt(world, event, 'clientId' in op ? [op.clientId] : [], { kind: 'waited', op, obstacle });
+  // The client notices only at its timeout. By then, another action may have ended the cause.
+  const home = told === 'attempt' && failure && failure.episode !== story.step && { home: failure.episode };
+  return withOutcomes(updateRequest({ ...story, outcomes }, op, { told }), { ...outcome, ...home });
 }
 
 export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, { before, world, events }: Step): Story {

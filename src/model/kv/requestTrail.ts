@@ -86,3 +86,8 @@ export function findOperation(
     if (matches(at(operations, offset) as Operation)) return offset;
   return null;
 }
+
+export function isAnswered(world: World, request: ClientOp): boolean {
+  const offset = findOperation(world, ({ op }) => isSameRequest(op, request));
+  return offset !== null && Boolean(at(world.operations, offset)?.result);
+}

@@ -3,7 +3,7 @@
 import type { StepIndex } from '../../model/base/ids.ts';
 import { at, toArray } from '../../model/base/list.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
-import { isAwaited } from '../../model/kv/requestTrail.ts';
+import { isAnswered, isAwaited } from '../../model/kv/requestTrail.ts';
 import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Action, Episode, OutcomeOf, RunStory, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
@@ -151,7 +151,11 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
   function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {
     const [answer, ...others] = actions.map(answerTo);
-    if (actions.some(({ op }) => isClientOp(op) && isAwaited(world, op))) return t`no answer yet`;
+    const ops = actions.map(({ op }) => op).filter(isClientOp);
+    if (ops.some((op) => isAwaited(world, op))) {
+      const answered = ops.filter((op) => isAnswered(world, op)).length;
+      return answered === 0 ? t`no answer yet` : t`${answered} of ${ops.length} answered`;
+    }
     if (!answer || others.includes(undefined)) return '';
     if ([answer, ...others].some(isToldLater)) return t`answered below`;
     const hasLine = (told: Answer | undefined): boolean =>
@@ -178,9 +182,9 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
       return isOpen ? series.flatMap((one) => [...headingOf([one]), ...bodyOf([one], !isPlain(one))]) : [];
     if (isOpen) return outcomeRows(first, world, 'past');
     // The remark has the answer.
-    const isAnswered = hasOnlyRequests(first) && first.actions.every(answerTo);
+    const areAnswered = hasOnlyRequests(first) && first.actions.every(answerTo);
     const rows = outcomeRows(first, world, 'brief');
-    return isPlain(first) || (isAnswered && isRoutine(first)) ? [] : rows;
+    return isPlain(first) || (areAnswered && isRoutine(first)) ? [] : rows;
   }
 
   const hasNews = ({ step, actions, outcomes }: Episode, i: number): boolean =>

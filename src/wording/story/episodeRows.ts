@@ -1,6 +1,6 @@
 // Tells one episode as rows: its actions, and below them its lines and the steps of its request.
 
-import type { EventRef, StepIndex } from '../../model/base/ids.ts';
+import type { EventRef, NodeId, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
 import { type Episode, isDefeat, type Outcome, type RequestProgress } from '../../model/story.ts';
@@ -50,8 +50,10 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
   const { request, standing, actions, step } = episode;
   const all = storyLines(episode, world);
   const rowsOf = (lines: readonly StoryLine[]): StoryRow[] => {
-    const aside = lines.find(({ last }) => isAside(last, episode, world));
-    return lines.map((line) => lineRow(step, line, line === aside));
+    // Only the first such line is marked. If the action may have caused it, the mark doesn't pass to a later one.
+    const first = lines.find(({ last }) => isAside(last, episode, world, episode.dueCandidates));
+    const isMarked = first && (!isDefeat(first.last) || isAside(first.last, episode, world, episode.unhindered));
+    return lines.map((line) => lineRow(step, line, line === first && Boolean(isMarked)));
   };
   if (request && detail === 'full') {
     const rows = withSteps(request, all, world, rowsOf);
@@ -71,11 +73,13 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
   return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }];
 }
 
-/** Whether this is an election's outcome that the episode's actions haven't caused. A request causes none. */
-function isAside(outcome: Outcome, episode: Episode, { setup }: World): boolean {
+/**
+ * Whether this is an election's outcome that the episode's actions haven't caused, because it's that of `due`
+ * candidates. A request causes none.
+ */
+function isAside(outcome: Outcome, episode: Episode, { setup }: World, due: readonly NodeId[]): boolean {
   if (!isOfElection(outcome)) return false;
   const isForced = 'isForced' in outcome && outcome.isForced;
-  const due = isDefeat(outcome) ? episode.unhindered : episode.dueCandidates;
   const wasDue = !isForced && outcome.nodes.every((id) => due.includes(id));
   return wasDue || (hasOnlyRequests(episode) && setup.shards === 0);
 }

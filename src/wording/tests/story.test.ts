@@ -64,6 +64,7 @@ const OF_FAULTS = [
   'transferFailed',
   'ignored',
   'moved',
+  '1 of 2 answered',
 ];
 
 const RUNS = {

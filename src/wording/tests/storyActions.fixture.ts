@@ -115,7 +115,9 @@ function isRemarkTrue(
     const committed = Object.values(world.ghost.groups).flatMap((group) => toArray(group.committed));
     return ops.every((op) => committed.some(({ entry }) => isEqual(entry.op, op)));
   }
-  if (remark === 'no answer yet') return waits;
+  const answered = results.filter(Boolean).length;
+  if (remark === 'no answer yet') return waits && answered === 0;
+  if (/^\d+ of /.test(remark)) return waits && answered > 0 && remark === `${answered} of ${ops.length} answered`;
   if (remark === '') return areAnswered ? ops.every((op) => hasAnswer(rows, op, world, true)) : !waits || !below;
   if (remark === 'answered below') return areAnswered && ops.some((op) => hasAnswer(below ?? [], op, world, true));
   if (ops.every((op) => hasAnswer([...rows, ...(below ?? [])], op, world, false))) return false;

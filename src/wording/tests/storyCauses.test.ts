@@ -1,5 +1,7 @@
 // A story gives the reason that decided, and its order and its marks suggest no other.
 import { expect, it } from 'vitest';
+import { LONG } from '../../../scripts/suites.ts';
+import { findPresetOrLesson } from '../../content/presets/presets.ts';
 import { stageCaption } from '../captions/stageCaption.ts';
 import { sourceAt, wholeStory } from './toldStory.fixture.ts';
 
@@ -96,4 +98,36 @@ it.each([
   ['group 0', '- 3 of 3 groups had a leader with a majority, and the shard controller had none.'],
 ])('counts the groups without the controller, after a crash of %s', (group, line) => {
   expect(wholeStory(sourceAt(`${SHARDED}\n@2000 crash ${group}`, 2001)).at(-1)).toBe(line);
+});
+
+it('has no "Meanwhile" for defeats that slow links have caused', () => {
+  const script =
+    'nodes 3 latency 10\ntimeout n1\nawait applied 1 on 3\nby hand\n@300 crash n1\n@380 link all latency 900';
+  expect(wholeStory(sourceAt(script, 1200))).toContainEqual(expect.stringMatching(/^- n3 lost 3 elections/));
+});
+
+it('doesn’t pass "Meanwhile" on to the election that a remedy has rescued', () => {
+  const story = wholeStory(sourceAt(findPresetOrLesson('timeout-too-short')!.text.replace('raft 1', ''), 2000));
+  expect(story).toContain('- n2 timed out, and ran for leader in term 21.');
+});
+
+it('tells a failed attempt above the repair that came before its timeout', () => {
+  const script = '@300 call c2 put x 1\n@600 partition n1 n2 c1 | n3 n4 n5 c2\n@1100 call c2 put x 2\n@1200 heal';
+  const story = told(script, 1800);
+  expect(story.slice(story.indexOf('You repaired the network.') - 2).slice(0, 2)).toEqual([
+    'c2 sent “put x 2”. [answered below]',
+    '- “put x 2” went to n1, which c2 couldn’t reach.',
+  ]);
+});
+
+it('counts the answers of a partly answered group', () => {
+  const script = '@300 partition n1 n2 c1 | rest\n@900 call c1 put x 1\n@900 call c2 put y 2\n@2000 crash n2';
+  expect(told(script, 2100)).toContain('c1 and c2 sent 2 writes. [1 of 2 answered]');
+});
+
+it('replaces a shard’s short move with the lasting reason', LONG, () => {
+  const script = `shards 4 groups 3 clerks 2\ncall c2 join 100\nawait answered\ncall c1 put drink tea\nawait answered
+by hand\n@1900 cut c1 <> group 101\n@2000 call c2 join 101\n@2150 call c1 get drink\n@4000 heal`;
+  const waits = wholeStory(sourceAt(script, 5000)).filter((line) => line.includes('drink” waited'));
+  expect(waits).toEqual(['- “get drink” waited, because c1 was cut off from n10.']);
 });

@@ -15,6 +15,17 @@ export function placeProblems(steps: readonly ToldStep[], rows: readonly StoryRo
     if (/ again, and \w+ answered/.test(text) && passed.some(isCommit))
       return `“${text}” stands above an earlier commit`;
 
+    // The client's message, or its answer, must have been stopped after the line's action.
+    const [, server] = /^“.*” went to (\w+),/.exec(text) ?? [];
+    const isStopped = ({ events }: ToldStep) =>
+      events.some(
+        (event) =>
+          (event.type === 'MessageLost' || event.type === 'MessageHeld') &&
+          event.envelope.message.type.startsWith('Clerk') &&
+          [event.envelope.from, event.envelope.to].includes(server!),
+      );
+    if (server && !steps.slice(episode, step + 1).some(isStopped)) return `“${text}” stands below a later action`;
+
     const [, loser] = /^Meanwhile: (?:[^:]+: )?(\w+) lost /.exec(text) ?? [];
     const canWin = (at: number) =>
       serverAt(steps, at, loser!).health === 'up' && getsQuorum(steps[at]!.world, serverAt(steps, at, loser!));
