@@ -93,11 +93,14 @@ export function afterRetry(story: Story, event: EventOf<'OperationRetried'>, { b
 /** Tells the obstacle that is in a request's way in `world`, or else the `failure` of its attempt. */
 function recordWait(story: Story, op: Op, world: World, event: EventRef, failure: OpenRequest['failure']): Story {
   const present = requestObstacle(world, op, story.request?.op === op ? story.request.entry : null);
-  const obstacle = present && isLasting(present) ? present : failure?.attempt;
+  const request = story.requests.find((open) => open.op === op);
+  // A retry's copy can be stuck, but "couldn't commit" would be false of a request that is committed.
+  const isOfCopy = request?.isCommitted && (present?.kind === 'minority' || present?.kind === 'leader-gone');
+  const obstacle = present && isLasting(present) && !isOfCopy ? present : failure?.attempt;
   // The action's own sentence tells of a queue.
   if (!obstacle || obstacle.kind === 'queued') return story;
   const told = obstacle.kind === 'attempt' ? 'attempt' : obstacle.kind === 'moving-shard' ? 'move' : 'reason';
-  const before = story.requests.find((request) => request.op === op)?.told ?? 'nothing';
+  const before = request?.told ?? 'nothing';
   // The new line replaces the one before, unless a tally may have counted that already.
   if (before === told || (before !== 'nothing' && story.tallies.waited)) return story;
   const outcomes = story.outcomes.filter((outcome) => outcome.kind !== 'waited' || outcome.op !== op);

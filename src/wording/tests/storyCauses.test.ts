@@ -131,3 +131,11 @@ by hand\n@1900 cut c1 <> group 101\n@2000 call c2 join 101\n@2150 call c1 get dr
   const waits = wholeStory(sourceAt(script, 5000)).filter((line) => line.includes('drink” waited'));
   expect(waits).toEqual(['- “get drink” waited, because c1 was cut off from n10.']);
 });
+
+it('doesn’t say that a committed write couldn’t be committed, when only its copy is stuck', () => {
+  const script = `nodes 3\nawait leader\ncall c1 put x 1\nawait answered\ndrop next answer servers > c1\ncall c1 put x 2
+wait 120\ncrash followers`;
+  const story = wholeStory(sourceAt(script, 3000));
+  expect(story).toContain('- “put x 2” was committed.');
+  expect(story.join()).not.toContain('couldn’t commit');
+});
