@@ -76,6 +76,12 @@ it('shows n7’s refusal at step 725 of Figure 7, unless a server is selected or
   expect(receivers).toEqual(['n7', 'n2', 'n3']);
 });
 
+it('leaves the logs of a recording alone', () => {
+  const { world, recent } = [...momentsOf(FIGURE_7, 725)].at(-1)!;
+  const focus = { servers: serversOf(world), named: [], selection: null, isRecording: true, onlyIndex: undefined };
+  expect(shownDecision(world, recent, { ...focus, isStepMarked: true })).toEqual(shownDecision(world, recent, focus));
+});
+
 it('has the verdict of the follower that stores or refuses entries, in all presets', LONG, () => {
   const seen = new Set<string>();
   const problems = PRESETS.flatMap(({ id, text }) =>

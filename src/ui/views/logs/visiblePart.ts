@@ -57,7 +57,8 @@ export function shownDecision(world: World, events: readonly Event[], focus: Tab
   const message = selection?.kind === 'message' ? selection.id : null;
   // What the reader has selected comes before the step's message and the stop's subject.
   const isChosen = selection?.kind === 'node' || message !== null;
-  const arrived = focus.isStepMarked && !isChosen ? findArrivedMessage(world, events) : undefined;
+  // In a recording, the receiver decides in a later step than the arrival, so the arrival has no verdict to show.
+  const arrived = focus.isStepMarked && !isChosen && !isRecording ? findArrivedMessage(world, events) : undefined;
   const whole = decisionAt(world, events, { servers, nodes, message, isRecording, hasStory, arrived });
   const visible = visiblePart(whole, world, events, onlyIndex);
   const decision = about && !isChosen ? partAbout(visible, { about, named, servers }) : visible;
