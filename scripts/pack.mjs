@@ -1,6 +1,6 @@
 // Builds what the package holds: the page in dist/page, the shell tools in dist/cli, and the licences of what both contain.
 // Whoever installs the package needs no others. This is the script `prepare`, the only one that npm runs for a git URL.
-import { realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildTools } from './bundle.mjs';
 import { collectPackages, noticesFor } from './packNotices.mjs';
@@ -9,10 +9,14 @@ import { recordBuild, sourceStamp } from './sourceStamp.mjs';
 
 const DIST = join(ROOT, 'dist');
 
-/** npm also runs `prepare` after it has installed the repository's own dependencies. No package is wanted then. */
+/**
+ * npm also runs `prepare` after it has installed a clone's own dependencies, and when npx links the clone. No package is wanted
+ * then. npx hides the output, and its cache breaks if it's interrupted. So bin/raft-playground.js builds when a tool needs it.
+ */
 function isOwnInstall() {
-  const { npm_command: command, INIT_CWD: calledIn = '.' } = process.env;
-  return ['ci', 'install'].includes(command) && realpathSync(calledIn) === realpathSync(ROOT);
+  const { npm_command: command, npm_lifecycle_event: script, npm_config_local_prefix: project = '.' } = process.env;
+  const isOwnProject = existsSync(project) && realpathSync(project) === realpathSync(ROOT);
+  return script === 'prepare' && ['ci', 'install', 'exec'].includes(command) && isOwnProject;
 }
 
 async function buildPage(packages) {

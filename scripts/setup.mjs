@@ -24,9 +24,9 @@ export function spawnArguments(command, args, platform = process.platform) {
 
 /**
  * Runs a command in the repository. Its output goes to standard output, or to the one for errors (2). Resolves to its exit
- * code, 127 when it cannot start.
+ * code, 127 when it cannot start. `onStart` gets the process.
  */
-export function run(command, args, env = {}, output = 1) {
+export function run(command, args, env = {}, output = 1, onStart = () => {}) {
   return new Promise((done) => {
     const { file, args: words, shell } = spawnArguments(command, args);
     const child = spawn(file, words, {
@@ -35,6 +35,7 @@ export function run(command, args, env = {}, output = 1) {
       env: { ...process.env, ...env },
       shell,
     });
+    onStart(child);
     child.on('error', (error) => {
       console.error(`${command}: ${error.message}`);
       done(127);
@@ -87,6 +88,20 @@ function checkLock(lock) {
   );
 }
 
+/**
+ * Makes Ctrl+C end npm at once. Otherwise it finishes its downloads in the background, and then deletes what a repeated command
+ * has installed.
+ * @type {(npm: import('node:child_process').ChildProcess) => void}
+ */
+function killOnInterrupt(npm) {
+  const kill = () => {
+    npm.kill('SIGKILL');
+    process.kill(process.pid, 'SIGINT');
+  };
+  process.once('SIGINT', kill);
+  npm.on('close', () => process.off('SIGINT', kill));
+}
+
 /** Checks the lock file, and installs the packages when they are missing or not those of the lock file. */
 export async function prepare() {
   const lock = readJson(join(ROOT, 'package-lock.json'));
@@ -95,7 +110,7 @@ export async function prepare() {
   if (existsSync(note) && isInstalled(lock, readJson(note))) return;
   // On the output for errors: the other one may be somebody's JSON.
   console.error('Installing the packages of package-lock.json (npm ci) ...');
-  const code = await run('npm', ['ci', '--no-fund', '--no-audit', '--loglevel=error'], {}, 2);
+  const code = await run('npm', ['ci', '--no-fund', '--no-audit', '--loglevel=error'], {}, 2, killOnInterrupt);
   if (code !== 0) throw new SetupError('npm ci failed. Is the network reachable? What npm said stands above.');
 }
 

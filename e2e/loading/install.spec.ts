@@ -1,5 +1,6 @@
 // The package, installed in an empty folder as users do it: from `npm pack` and from a git URL.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -147,11 +148,22 @@ test('a git URL gives a package that serves the page', async ({ playground, page
   await expect(playground.node('n1')).toBeVisible();
 });
 
-test('in a clone, the tools still work after npm run build and npm start', async ({ playground, page, baseURL }) => {
+test('in a clone, help needs no build, and the tools work after Ctrl+C, npm run build and npm start', async ({
+  playground,
+  page,
+  baseURL,
+}) => {
   const clone = copyRepository();
-  const ask = (): string =>
-    must(clone, 'npx', '--offline', '--cache', join(scratch, 'cache'), '--', 'raft-playground', 'faq', 'split brain');
-  // The first npx builds the tools, and later ones don't.
+  const command = ['--offline', '--cache', join(scratch, 'cache'), '--', 'raft-playground'];
+  const ask = (): string => must(clone, 'npx', ...command, 'faq', 'split brain');
+  expect(must(clone, 'npx', ...command, '--help')).toContain('TOOL [ARGUMENTS]');
+  expect(readdirSync(clone)).not.toContain('dist');
+
+  // The first tool announces its build. Ctrl+C reaches the whole process group.
+  const first = spawn('npx', [...command, 'faq', 'split brain'], { cwd: clone, env, detached: true });
+  expect(`${await once(first.stderr, 'data')}`).toContain('Building the tools');
+  process.kill(-(first.pid as number), 'SIGINT');
+  await once(first, 'close');
   expect(ask()).toContain('q=split-brain');
 
   writeFileSync(join(clone, 'dist/stale.js'), '');
