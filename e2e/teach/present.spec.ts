@@ -227,3 +227,36 @@ test('captions end when the run goes another way, and a button leads back', asyn
   await page.getByRole('button', { name: 'Back to the scenario' }).click();
   await expect(page.locator('.lesson-text')).toContainText('First, n1 is elected');
 });
+
+for (const [width, height] of [
+  [1366, 768],
+  [1920, 1080],
+] as const) {
+  test(`drawn logs from a link are presented with their explanation at ${width}x${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./#v=1&logs=1+2+2|1+3|1+down|term+4');
+    await page.getByRole('button', { name: 'Figure 7' }).click();
+    await page.keyboard.press('Shift+F');
+    await expect(page.locator('html')).toHaveAttribute('data-presenting');
+    await page.getByRole('button', { name: /can’t win 2 votes/ }).click();
+    const rows = page.locator('fieldset.drawn-row');
+    await expect(rows).toHaveCount(7);
+    const buttons = ['Show me how', 'Show the election'].map((name) => page.getByRole('button', { name }));
+    for (const part of [...(await rows.all()), page.getByText(/^\(b\) can’t win/).first(), ...buttons])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await buttons[0]!.click();
+    await expect(page.locator('.drawn-captions [aria-current]')).toBeInViewport();
+  });
+}
+
+test('a chart from a link is presented whole, also after a reload', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#v=1&chart=measure-reads&runs=20');
+  const openRun = page.getByRole('button', { name: 'Open this run' });
+  await expect(openRun).toBeVisible();
+  await page.keyboard.press('Shift+F');
+  await expect(page.locator('html')).toHaveAttribute('data-presenting');
+  await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('data-presenting');
+  for (const part of [page.locator('.chart-plot').last(), openRun]) await expect(part).toBeInViewport({ ratio: 0.99 });
+});

@@ -251,7 +251,7 @@ export const PRESENTATION_ACTION: Action = {
   group: 'page',
   label: later`Presentation mode`,
   keys: ['Shift+f'],
-  unavailable: whyNotLoaded,
+  unavailable: (state) => (selectIsSheetOpen(state) ? null : whyNotLoaded(state)),
   run: (_, state) => setPresenting(!selectIsPresenting(state)),
 };
 

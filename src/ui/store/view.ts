@@ -61,6 +61,8 @@ export function setPresenting(isOn: boolean): void {
 /** Makes the browser follow when a presentation begins or ends. */
 export function watchPresentation(): void {
   pageStore.subscribe(selectIsPresenting, applyPresentation);
+  const markSheet = (isOpen: boolean): void => void document.documentElement.toggleAttribute('data-sheet', isOpen);
+  pageStore.subscribe(selectIsSheetOpen, markSheet, { fireImmediately: true });
 }
 
 function applyPresentation(isOn: boolean): void {
