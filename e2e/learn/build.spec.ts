@@ -77,3 +77,17 @@ test('Build leads to the labs’ tests', async ({ playground }) => {
   await page.getByRole('tab', { name: 'MIT’s lab tests' }).click();
   await expect(page.getByRole('tab', { name: 'MIT’s lab tests' })).toHaveAttribute('aria-selected', 'true');
 });
+
+test('an exercise’s two runs have stages of the same size at every height', async ({ playground }) => {
+  const { page } = playground;
+  await page.goto('./?area=build');
+  await rewrite(page.getByRole('textbox', { name: 'The code of electionQuorum' }), 'return servers / 2;');
+  await page.getByRole('button', { name: 'Run the tests' }).click();
+  const stages = page.locator('.compare-stage');
+  await expect(stages).toHaveCount(2);
+  for (const [width, height] of [620, 640, 650, 660, 900].map((high) => [1366, high]).concat([[390, 664]])) {
+    await page.setViewportSize({ width: width!, height: height! });
+    const [own, paper] = await stages.evaluateAll((all) => all.map((one) => [one.clientWidth, one.clientHeight]));
+    expect(own, `${width}x${height}`).toEqual(paper);
+  }
+});

@@ -123,3 +123,14 @@ test('heartbeats and timers move to the canvas while Play runs, and are back whe
   await expect(page.locator('.message-canvas')).toHaveCount(0);
   await expect(page.locator('.ring .timer-arc')).toHaveCount(4);
 });
+
+test.describe('on an upright tablet', () => {
+  test.use({ viewport: { width: 820, height: 1100 }, hasTouch: true, isMobile: true });
+
+  test('the list’s buttons and sentences fit the side column', async ({ playground }) => {
+    await playground.open('#v=1&p=figure-8&at=191.890&tab=messages');
+    const row = playground.page.locator('[data-listed]').first();
+    for (const part of [row.getByRole('button', { name: 'Details' }), row.getByText(/^A vote request/)])
+      await expect(part).toBeInViewport({ ratio: 1 });
+  });
+});
