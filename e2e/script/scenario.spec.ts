@@ -141,7 +141,7 @@ test('the help has the version, and leads to the editor, which has the language 
   await page.keyboard.press('?');
   const help = page.getByRole('dialog', { name: 'Help' });
   await expect(help).toContainText(`version ${JSON.parse(readFileSync('package.json', 'utf8')).version}`);
-  await help.getByRole('button', { name: /^Open the editor/ }).click();
+  await help.getByRole('button', { name: 'Open the editor', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Scenario text' })).toBeFocused();
   await page.getByRole('button', { name: 'What you can write' }).click();
   await expect(page.getByRole('region', { name: 'Scenario language' })).toContainText('partition n1, n2 | rest');
@@ -150,10 +150,13 @@ test('the help has the version, and leads to the editor, which has the language 
 test('a laptop shows 15 lines beside the cluster and the logs, ready for typing', async ({ playground }) => {
   const { page } = playground;
   await page.setViewportSize({ width: 1366, height: 640 });
-  const { text, lines, choose } = await openScript(playground, `raft 1\ntitle Mine\n${'heal\n'.repeat(13)}`);
+  const { lines, choose } = await openScript(playground, `raft 1\ntitle Mine\n${'heal\n'.repeat(13)}`);
   await page.getByRole('button', { name: 'Mine' }).click();
   await page.getByRole('menuitem', { name: /^Write or open/ }).click();
-  await expect(text).toBeFocused();
+  await expect(page.getByRole('menuitem', { name: 'New script' })).toBeFocused();
+  await expect(page.getByRole('menuitem', { name: 'Open a file…' })).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Open, save and more' })).toBeFocused();
   for (const part of [lines.first(), lines.nth(14), playground.node('n1'), playground.view('Logs')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await choose('New script');

@@ -2,7 +2,7 @@
 import { later } from '../../translations/translate.ts';
 import { openArea } from '../app/areas.ts';
 import { openDefaultRun } from '../app/openDefaultRun.ts';
-import { openDialog, writeScript } from '../store/view.ts';
+import { openDialog, openScriptMenu } from '../store/view.ts';
 import type { Action } from './action.ts';
 
 export const NEW_CLUSTER_ACTION: Action = {
@@ -23,7 +23,7 @@ export const WRITE_SCENARIO_ACTION: Action = {
   id: 'write-scenario',
   group: 'page',
   label: later`Write or open a scenario`,
-  run: () => void openArea('play').then(writeScript),
+  run: () => void openArea('play').then(openScriptMenu),
 };
 
 export const SCENARIO_ACTIONS: readonly Action[] = [NEW_CLUSTER_ACTION, ALL_SCENARIOS_ACTION, WRITE_SCENARIO_ACTION];

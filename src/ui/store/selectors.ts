@@ -72,6 +72,8 @@ export function selectOpenSheet({ screen }: PageState): Sheet | null {
   return shown.kind === 'sheet' ? shown.sheet : null;
 }
 export const selectIsSheetOpen = (state: PageState) => selectOpenSheet(state) !== null;
+export const selectSoughtInScript = ({ sought }: PageState): 'text' | 'menu' | null =>
+  sought && 'script' in sought ? sought.script : null;
 export const selectTab = (state: PageState) => state.tab;
 /** Whether a wide page shows the panel of the step. A link opens it by its tab. */
 export const selectIsStepOpen = ({ isStepOpen, tab }: PageState): boolean => isStepOpen || tab === 'step';

@@ -150,5 +150,11 @@ export function editDraft(draft: string): void {
 /** Opens the Script tab, with the cursor in its text. */
 export function writeScript(): void {
   chooseTab('scenario');
-  pageStore.setState({ sought: { script: true } });
+  pageStore.setState({ sought: { script: 'text' } });
+}
+
+/** Opens the Script tab, and its menu for starting a new script or opening a file. */
+export function openScriptMenu(): void {
+  chooseTab('scenario');
+  pageStore.setState({ sought: { script: 'menu' } });
 }

@@ -24,7 +24,7 @@ import { cursorAfterMove, type Typing } from '../../script/textHistory.ts';
 import { neighbourVisit, visitAt, visitsToShow } from '../../script/visits.ts';
 import { lineWaitedAt, selectCurrentScriptLine } from '../../store/currentLine.ts';
 import { discardScenarioDraft, replaceScenarioDraft } from '../../store/saved/draft.ts';
-import { selectAnnotations, selectBreakpoints, selectIsStepOpen } from '../../store/selectors.ts';
+import { selectAnnotations, selectBreakpoints, selectIsStepOpen, selectSoughtInScript } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { editDraft } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -37,7 +37,7 @@ import { SeedResults, useSeedTrials } from './SeedResults.tsx';
 import './editor.css';
 
 const selectHasDetailsAbove = (state: PageState): boolean => state.selection !== null || selectIsStepOpen(state);
-const selectWantsFocus = ({ sought }: PageState): boolean => sought !== null && 'script' in sought;
+const selectWantsFocus = (state: PageState): boolean => selectSoughtInScript(state) === 'text';
 
 const selectAddedChecks = (state: PageState): number =>
   selectAnnotations(state).filter(({ line, action }) => line === 0 && action.do === 'expect').length;

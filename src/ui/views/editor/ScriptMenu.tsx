@@ -1,8 +1,8 @@
 // The menu of the Script tab: what is done with the text as a whole.
 
-import { MenuButton, MenuItem, MenuProvider, MenuSeparator } from '@ariakit/react';
+import { MenuButton, MenuItem, MenuProvider, MenuSeparator, useMenuStore } from '@ariakit/react';
 import { Ellipsis } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { t, verbatim } from '../../../translations/translate.ts';
 import { translateScenario } from '../../../wording/scenario/translateScenario.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
@@ -13,6 +13,7 @@ import { useFilePicker } from '../../browser/useFilePicker.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { selectIsTextAhead, selectRunText } from '../../script/scriptText.ts';
 import { notify } from '../../session/notices.ts';
+import { selectSoughtInScript } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
 import { nextHistory } from '../../store/texts.ts';
 import { writeScript } from '../../store/view.ts';
@@ -38,13 +39,22 @@ export function ScriptMenu({ text, onEdit, onTrySeeds }: Props): ReactNode {
   // No `accept` option: an iPhone would disable .raft files, because it doesn't know the extension.
   const [fileField, chooseFile] = useFilePicker(openScenarioFile);
   const isTextAhead = usePage(selectIsTextAhead);
+  const menu = useMenuStore({ placement: 'bottom-end' });
+  const isSought = usePage(selectSoughtInScript) === 'menu';
+  useEffect(() => {
+    if (!isSought) return;
+    menu.setAutoFocusOnShow(true);
+    menu.setInitialFocus('first');
+    menu.show();
+    pageStore.setState({ sought: null });
+  }, [isSought, menu]);
   const item = (label: string, run: (() => unknown) | null): ReactNode => (
     <MenuItem className="menu-item" disabled={run === null} onClick={() => void run?.()}>
       {label}
     </MenuItem>
   );
   return (
-    <MenuProvider placement="bottom-end">
+    <MenuProvider store={menu}>
       {fileField}
       <MenuButton className="button bare small icon" aria-label={t`Open, save and more`} title={t`Open, save and more`}>
         <Ellipsis aria-hidden />

@@ -37,7 +37,7 @@ export default function Help() {
       <p className="help-intro">{t`This page runs a Raft cluster in your browser. Play it, step through it, or drag the timeline to go back. Select a server or a message to see its details and change what happens. If you change something in the past, the old course of the run stays as a branch.`}</p>
       <p className="help-intro">
         {t`You can also write your own scenario.`}{' '}
-        <Button className="small" onClick={writeScenario}>{t`Open the editor and its language reference`}</Button>
+        <Button className="small" onClick={writeScenario}>{t`Open the editor`}</Button>
       </p>
       <div className="help-columns">
         <div>
