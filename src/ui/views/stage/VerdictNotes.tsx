@@ -1,6 +1,7 @@
 // Writes the verdicts that have no room on the ring: below a lesson's ring, or below Play's caption.
 import { type ReactNode, useContext, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { selectIsStepMarked } from '../../store/selectors.ts';
 import { selectIsStill } from '../../store/stillPicture.ts';
 import { usePage } from '../../store/store.ts';
 import { StageNotesContext } from '../../widgets/StageNotes.tsx';
@@ -30,5 +31,9 @@ function Notes({ verdicts, placed, resizesStage, hasTerms }: Props): ReactNode {
     (one) => kept.includes(one) || !placed.some(({ node, isWhole }) => node === one.node && isWhole),
   );
   if (resizesStage && noted.some((one) => !kept.includes(one))) setKept(noted);
-  return noted.map((verdict) => <li key={verdict.node}>{verdictSentence(verdict, hasTerms)}</li>);
+  // In Play, the card of the marked step has the same sentence.
+  const toldStep = usePage((state) => (!resizesStage && selectIsStepMarked(state) ? state.step : null));
+  return noted
+    .filter(({ source }) => source.type === 'EntryWaits' || source.step !== toldStep)
+    .map((verdict) => <li key={verdict.node}>{verdictSentence(verdict, hasTerms)}</li>);
 }
