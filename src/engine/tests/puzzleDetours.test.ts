@@ -1,5 +1,6 @@
 // A reader who leaves a puzzle's intended path is told how to go on, and gets the explanation of their own win.
 
+import { readFileSync } from 'node:fs';
 import { assert, describe, expect, it } from 'vitest';
 import { bySuite, longUnless } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -182,6 +183,16 @@ it('blames the early commit, although the bug would repeat it at a later reply',
   const elected = `${send('n1', 'n3', 'RequestVote')}; timeout n3; ${vote('n3', 'n2')}`;
   const lines = `${committed}; ${reelected}; ${elected}; ${copy('n3', 'n2', 'heartbeat')}; ${copy('n3', 'n2')}`;
   expect(reviewOf(puzzleOf('commit-old-term'), lines)?.replay?.decisive).toBe(2);
+});
+
+it('blames the commit in the step that adds the entry, in the example of the guide', () => {
+  const guide = readFileSync('docs/teach/write-a-puzzle.md', 'utf8');
+  const puzzle = builtInScenario(/```raft\n([^`]+)```/.exec(guide)?.[1] ?? '');
+  const { replay } = reviewPuzzle(withMoves(puzzle, solutionOf(puzzle)), 1) ?? {};
+  expect(replay).toMatchObject({ decisive: 1, correctFrom: 0 });
+  expect(replay?.moves.flatMap(({ correct }) => correct ?? []).map(({ type }) => type)).not.toContain(
+    'InvariantViolated',
+  );
 });
 
 /** `before` is the correct run just before the deciding move, and `events` are that move's. */

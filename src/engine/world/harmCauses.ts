@@ -24,9 +24,15 @@ export function isAboutHarm(harm: Harm, event: Event, before: World): boolean {
     case 'stale-read':
       return before.ghost.clients.reads[harm.clerk]?.requestId === harm.requestId;
     default:
-      return mayHave(server, harm.entry) && isAboutEntry(harm.entry, event, before);
+      return (
+        (mayHave(server, harm.entry) || isAuthor(server, harm.entry, event)) && isAboutEntry(harm.entry, event, before)
+      );
   }
 }
+
+/** A leader that commits alone does so in the step in which it adds the entry, so it doesn't have the entry before. */
+const isAuthor = ({ raft }: ServerNode, entry: Entry, event: Event): boolean =>
+  event.type === 'CommitAdvanced' && raft.role.kind !== 'follower' && raft.currentTerm === entry.term;
 
 function isAboutEntry(entry: Entry, event: Event, before: World): boolean {
   if (event.type === 'EntriesTruncated') return event.from <= entry.index;
