@@ -79,8 +79,9 @@ export function obstacleText({ code, rules, field }: Obstacle): string {
   if (field && isWrongCorrection(field)) return wrongCorrectionText(field);
   if (field) return unreadFieldText(field, rules);
   return sentences(
-    plural(rules, t`1 rule wasn’t checked.`, t`${rules} rules weren’t checked.`),
     t(SKIP_REASON_TEXTS[code]),
+    // Other rules may be unchecked for other reasons, so this isn't their total.
+    plural(rules, t`For that reason, 1 rule wasn’t checked.`, t`For that reason, ${rules} rules weren’t checked.`),
   );
 }
 

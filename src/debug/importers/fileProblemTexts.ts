@@ -120,7 +120,7 @@ export function importWarningText(remark: ImportWarning): string {
     case 'counts-from-zero':
       return t`The program counts its log from 0. Here the first entry is entry 1, as it is for the service.`;
     case 'time-unit':
-      return t`The whole run takes only ${withThousands(remark.us)} microseconds. If “t” is in milliseconds, multiply it by 1,000: its unit is the microsecond.`;
+      return t`The whole run takes only ${withThousands(remark.us)} microseconds. The unit of “t” is the microsecond, so multiply milliseconds by 1,000, and seconds by 1,000,000.`;
     case 'renamed':
       return t`The servers have other names here: ${joinWithCommas(...remark.names.map(([name, id]) => t`${name} is ${id} [as its other name]`))}.`;
     case 'encoding':

@@ -67,6 +67,7 @@ describe('a trace', () => {
 
   it.each([
     [[heartbeat(150, 0), heartbeat(160, 1)], [{ code: 'time-unit', us: 160 }]],
+    [[heartbeat(0.15, 0), heartbeat(0.16, 1)], [{ code: 'time-unit', us: 0 }]],
     [[heartbeat(950_000, 0), heartbeat(160_000, 1)], [{ code: 'time-goes-back', line: 5 }]],
     [[0, 1].map((n) => ({ t: 9000, e: 'state', n, is: { state: 'Leader', currentTerm: 1 } })), []],
   ])('has two leaders in %j', (lines, remarks) => {

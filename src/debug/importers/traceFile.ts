@@ -85,6 +85,7 @@ export function createTraceImporter(): Importer {
   /** The latest time in the file, in µs; null if no line has had a time. */
   let now: number | null = null;
   let isOutOfOrder = false;
+  let hasFractionalTime = false;
   let keepsLines = false;
   let numbered: NumberedLines | undefined;
 
@@ -120,6 +121,7 @@ export function createTraceImporter(): Importer {
       fileRemarks.push({ code: 'time-goes-back', line: number });
     }
     if (event.t !== undefined && event.t !== null) now = us;
+    hasFractionalTime ||= Number(event.t) % 1 > 0;
     const { e } = line;
     if (e === 'boot' && line.group !== null) {
       const group = members.get(line.group) ?? new Set();
@@ -202,7 +204,7 @@ export function createTraceImporter(): Importer {
       for (const line of lines) if (line.e === 'state') addToShape(SERVER_STRUCT, line.is);
     }
     if (renamed.length > 0) fileRemarks.push({ code: 'renamed', names: renamed });
-    if (seemsInMs(lines)) fileRemarks.push({ code: 'time-unit', us: lines.at(-1)?.t ?? 0 });
+    if (seemsInLargerUnit(lines, hasFractionalTime)) fileRemarks.push({ code: 'time-unit', us: lines.at(-1)?.t ?? 0 });
     return { byName, all, lines };
   }
 
@@ -346,12 +348,13 @@ function replaceNamesByNumbers(lines: readonly TraceLine[], byName: ReadonlyMap<
 }
 
 /**
- * Guesses whether the times are in ms instead of µs: no election timeout is under 5 ms, and no test ends in 100 ms. Our own
- * exports have whole ms.
+ * Guesses whether the times are in ms or s instead of µs: no election timeout is under 5 ms, and no test ends in 100 ms. Our
+ * own exports have whole ms. Fractions of a second have been rounded to 0.
  */
-function seemsInMs(lines: readonly TraceLine[]): boolean {
+function seemsInLargerUnit(lines: readonly TraceLine[], hasFractionalTime: boolean): boolean {
   const first = lines.find(({ e }) => e === 'call')?.t ?? 0;
-  return first > 0 && first < 5000 && (lines.at(-1)?.t ?? 0) < 100_000 && lines.some(({ t }) => t % 1000 !== 0);
+  const isShort = first < 5000 && (lines.at(-1)?.t ?? 0) < 100_000;
+  return isShort && (hasFractionalTime || (first > 0 && lines.some(({ t }) => t % 1000 !== 0)));
 }
 
 /**
