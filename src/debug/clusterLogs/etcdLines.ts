@@ -116,7 +116,13 @@ const PATTERNS: readonly LogPattern[] = [
   ],
   [
     regex('ID \\[logterm[^\\]]*\\] sent (?:Msg(?:Pre)?Vote|vote) request to ID(?: at term N)?'),
-    ([self, peer, term], text) => ({ kind: 'asks', self, peer, oldTerm: termBeforeVote(term, text) }),
+    ([self, peer, term], text) => ({
+      kind: 'asks',
+      self,
+      peer,
+      term: parseTerm(term),
+      oldTerm: termBeforeVote(term, text),
+    }),
   ],
   [
     regex('ID received (?:Msg(?:Pre)?VoteResp|vote) (rejection )?from ID at term'),

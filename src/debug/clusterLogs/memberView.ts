@@ -36,6 +36,8 @@ export interface MemberView extends Role {
   readonly member: MemberId;
   readonly events: readonly LogEvent[];
   readonly isStopped: boolean;
+  /** The term at the very end. `term` is from before a shutdown, in which a leader hands over to the next term. */
+  readonly finalTerm: Term | null;
   readonly isSealed: boolean;
   /** The last line that lists the voters. */
   readonly configuration: LogEvent | undefined;
@@ -202,13 +204,14 @@ export function memberView(
     freshConfiguration,
   );
   const isSealed = own.some(({ problem }) => problem === 'sealed');
+  const lastRole = role.role === 'leaderless' && isStale(role.last) ? { ...role, ...NO_ROLE } : role;
   return {
-    ...role,
-    ...(role.role === 'leaderless' && isStale(role.last) && NO_ROLE),
+    ...lastRole,
     ...(exit && role.role !== 'leaderless' && { role: 'unknown', leader: null, first: exit, last: exit }),
     member,
     events,
     isStopped: !!stop,
+    finalTerm: events.slice(running.length).findLast(({ term }) => term !== undefined)?.term ?? lastRole.term,
     isSealed,
     configuration,
     size: sizeOf(running, recent, asked.size, sizes),

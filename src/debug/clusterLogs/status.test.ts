@@ -394,6 +394,16 @@ describe('the state', () => {
     });
   });
 
+  it('has the term of each member’s last line', () => {
+    const asks = (kind: string) =>
+      etcd(100, `raft: ${A} [logterm: 7, index: 9] sent ${kind} request to ${B} at term 8`);
+    const termOf = (...lines: string[]) => statusOf(lines).members.find(({ id }) => id === A)?.term;
+    expect(termOf(etcd(100, `raft: ${A} became candidate at term 8`), asks('MsgVote'))).toBe(8);
+    expect(termOf(asks('MsgPreVote'))).toBe(8);
+    const signal = zap(1, 'received signal; shutting down', { signal: 'terminated' });
+    expect(termOf(follows(0, A, A, 7), signal, follows(1, A, B, 8))).toBe(8);
+  });
+
   it('is no leader if the leader’s log ends before the others lose it', () => {
     const status = statusOf(aLoses, bLeads);
     expect(status).toMatchObject({

@@ -203,7 +203,7 @@ export function clusterStatus(
       id,
       process: view?.isStopped ? 'stopped' : isCurrent || goesOn ? 'running' : 'unknown',
       role: id === state.leader ? 'leader' : role,
-      term: view?.term ?? null,
+      term: view?.finalTerm ?? null,
       isRemoved: removed.has(id),
     };
   }
