@@ -104,6 +104,18 @@ it('only the pages on compatibility and upgrading name a release', () => {
   expect(naming.map((path) => basename(path)).sort()).toEqual(['compatibility.md', 'upgrading.md']);
 });
 
+it('the manual links only to files that the npm package has', () => {
+  const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const packed = [...files, 'README.md', 'README.zh-CN.md', 'LICENSE'].map((path) => join(path));
+  const targets = ['README.md', ...PAGES.map((page) => join('docs', page))].flatMap((path) =>
+    [...readFileSync(join(ROOT, path), 'utf8').matchAll(/\]\(([\w./-]+)[#)]/g)].map(([, to]) =>
+      join(dirname(path), to),
+    ),
+  );
+  expect(targets.length).toBeGreaterThan(100);
+  expect(targets.filter((target) => !packed.some((path) => target.startsWith(path)))).toEqual([]);
+});
+
 describe.skipIf(process.platform === 'win32')('the manual’s shell examples', LONG, () => {
   let scratch = '';
   beforeAll(async () => {

@@ -97,7 +97,7 @@ export function workerAriaLabel({ id }: WorkerNode, { word, task, remark }: Work
 
 /** The status shown beside the coordinator's name. */
 export function coordinatorStatusText({ health, ended, inbox }: CoordinatorNode, { doneAt }: World['tally']): string {
-  if (ended) return t`has exited: the job is done`;
+  if (ended) return doneAt === null ? t`has exited` : t`has exited: the job is done`;
   if (health === 'down') return t`has crashed and lost its list of tasks`;
   if (health === 'paused') return inbox.length > 0 ? t`is paused, ${inbox.length} waiting` : t`is paused`;
   return doneAt === null ? t`coordinator` : t`coordinator, the job is done`;

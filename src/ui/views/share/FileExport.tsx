@@ -56,7 +56,7 @@ const FILES: readonly FileKind[] = [
   },
   {
     label: later`Trace [as format]`,
-    about: later`All events and states as NDJSON`,
+    about: later`The servers’ states and RPCs as NDJSON`,
     ending: '.ndjson',
     unavailable: hasOneGroup,
     make: text('trace'),

@@ -78,7 +78,10 @@ describe('the coordinator’s card', () => {
       'has crashed and lost its list of tasks',
     );
     expect(coordinatorAriaLabel({ ...m1, health: 'down' }, EMPTY_JOB_TALLY)).toContain('0 of 2 maps');
-    expect(coordinatorStatusText({ ...m1, health: 'down', ended: true }, EMPTY_JOB_TALLY)).toContain('the job is done');
+    const exited = { ...m1, health: 'down', ended: true } as const;
+    expect(coordinatorStatusText(exited, { ...EMPTY_JOB_TALLY, doneAt: 900 })).toContain('the job is done');
+    // A job that couldn't start isn't done.
+    expect(coordinatorStatusText(exited, EMPTY_JOB_TALLY)).toBe('has exited');
   });
 
   it('is painted anew only when a task stands otherwise', () => {
