@@ -21,7 +21,7 @@ export async function againstBaseline(url: string, measure: (url: string) => Pro
   if (!BASELINE_URL) return ours;
   const baseline = median(baselineRounds);
   const ratio = ours.value / baseline.value;
-  const comparison = `${ratio.toFixed(2)} of the baseline (${baseline.value.toFixed(1)} ms, ${baseline.detail})`;
+  const comparison = `${ratio.toFixed(2)} of the baseline (${baseline.value.toPrecision(3)}, ${baseline.detail})`;
   return {
     ...ours,
     detail: `${ours.detail}, ${comparison}, which ${ratio <= AIM ? 'meets' : 'misses'} the aim of ${AIM}`,

@@ -1,9 +1,11 @@
 // Measures the chart of the paper's Figure 16 in the page: 1,000 runs for each of four rows.
 import type { Page } from '@playwright/test';
+import { FIGURE_16 } from './figure16.ts';
 import { onPage } from './onPage.ts';
-import type { Benchmark } from './row.ts';
+import { againstRuns, type Turns } from './reference.ts';
+import type { Benchmark, Measured } from './row.ts';
 
-const OPENINGS = 3;
+const RUNS = 1000;
 /** The time to find an item in a menu. The page prepares a chart meanwhile. */
 const READING_MS = 1000;
 const FIRST_DOTS = '.chart-dots[d^="M"]';
@@ -19,52 +21,47 @@ async function timeUntil(page: Page, address: string, selector: string, isOffere
     await page.waitForTimeout(READING_MS);
     await page.keyboard.press('Escape');
   }
-  return page.evaluate(async (wanted) => {
-    const start = performance.now();
-    location.hash = '#v=1&chart=measure-randomness&runs=1000';
-    while (!document.querySelector(wanted)) await new Promise(requestAnimationFrame);
-    await new Promise((painted) => setTimeout(painted));
-    return performance.now() - start;
-  }, selector);
+  return page.evaluate(
+    async ([hash, wanted]) => {
+      const start = performance.now();
+      location.hash = hash;
+      while (!document.querySelector(wanted)) await new Promise(requestAnimationFrame);
+      await new Promise((painted) => setTimeout(painted));
+      return performance.now() - start;
+    },
+    [`#v=1&chart=${FIGURE_16}&runs=${RUNS}`, selector] as const,
+  );
 }
 
-/** The median of a few openings, each with new workers. */
-const medianUntil = (selector: string, isOffered = false): Promise<number> =>
-  onPage(async (first, address) => {
-    const browser = first.context().browser();
-    if (!browser) throw new Error('There is no browser to open the page in.');
-    const times: number[] = [];
-    for (let i = 0; i < OPENINGS; i++) {
+/** Each opening has new workers. */
+const openings = (selector: string, turns: Turns, isOffered = false): Promise<Measured> =>
+  onPage((_, address, browser) =>
+    againstRuns(browser, turns, async () => {
       const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
-      times.push(await timeUntil(page, address, selector, isOffered));
+      const ms = await timeUntil(page, address, selector, isOffered);
       await page.context().close();
-    }
-    return times.sort((a, b) => a - b)[Math.floor(OPENINGS / 2)] ?? Number.NaN;
-  });
+      return ms;
+    }),
+  );
 
 export const chart: readonly Benchmark[] = [
   {
     name: 'a chart: its first dots',
-    budget: 1160,
-    aim: 300,
-    unit: 'ms',
-    calibration: 'page',
-    run: () => medianUntil(FIRST_DOTS),
+    budget: 1.2,
+    aim: 0.4,
+    unit: 'times',
+    run: () => openings(FIRST_DOTS, { rounds: 15, runs: 25 }),
   },
   {
     name: 'a chart: its first dots, after the menu has offered one',
-    budget: 364,
-    aim: 300,
-    unit: 'ms',
-    calibration: 'page',
-    run: () => medianUntil(FIRST_DOTS, true),
+    budget: 0.75,
+    unit: 'times',
+    run: () => openings(FIRST_DOTS, { rounds: 15, runs: 5 }, true),
   },
   {
     name: 'a chart: 1,000 runs for each of four rows, on all cores',
-    budget: 5660,
-    aim: 4000,
-    unit: 'ms',
-    calibration: 'page',
-    run: () => medianUntil('.chart[data-status="done"]'),
+    budget: 1.6,
+    unit: 'times',
+    run: () => openings('.chart[data-status="done"]', { rounds: 9, runs: RUNS }),
   },
 ];

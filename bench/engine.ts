@@ -1,39 +1,14 @@
 // How fast the engine runs where the page runs it: in a worker of the browser. In Node, for the shell commands, it's slower.
-import { join } from 'node:path';
-import { build } from 'vite';
 import type { StepName } from './engineWorker.ts';
+import { askWorkers, workerCode } from './inWorkers.ts';
 import { inChromium } from './onPage.ts';
 import type { Benchmark } from './row.ts';
 
-/** The worker's code as one script. */
-async function workerCode(): Promise<string> {
-  const entry = join(import.meta.dirname, '..', 'bench', 'engineWorker.ts');
-  const built = await build({
-    configFile: false,
-    logLevel: 'error',
-    build: { write: false, lib: { entry, formats: ['iife'], name: 'engineWorker' } },
-  });
-  const [result] = Array.isArray(built) ? built : [];
-  if (!result) throw new Error('the worker was not built');
-  return result.output[0].code;
-}
-
 /** Steps a second, measured in a new worker. */
 async function speed(name: StepName): Promise<number> {
-  const code = await workerCode();
-  return inChromium(async (browser) => {
-    const page = await browser.newPage();
-    return page.evaluate(
-      ([script, step]) =>
-        new Promise<number>((resolve, reject) => {
-          const worker = new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));
-          worker.onmessage = ({ data }) => resolve(data);
-          worker.onerror = ({ message }) => reject(new Error(message));
-          worker.postMessage(step);
-        }),
-      [code, name] as const,
-    );
-  });
+  const code = await workerCode('engineWorker.ts');
+  const { answers } = await inChromium(async (browser) => askWorkers(await browser.newPage(), code, [name]));
+  return answers[0] ?? Number.NaN;
 }
 
 /** The engine's speed without invariant checks. */

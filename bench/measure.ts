@@ -1,12 +1,9 @@
 // What a measurement's short runs cost beside their steps. One long run has none of that cost.
-import { findMeasurement } from '../src/content/presets/measurements.ts';
 import { checkedStep } from '../src/engine/check/checkedStep.ts';
 import { runDot } from '../src/engine/trials/measurement.ts';
 import { createWorld } from '../src/engine/world/create.ts';
-import { rowLabels } from '../src/model/measure/measurement.ts';
-import { parse } from '../src/scenario/parse.ts';
-import { rowScenario } from '../src/scenario/rows.ts';
 import { BUSY_SCENARIO } from './cluster.ts';
+import { figure16Rows } from './figure16.ts';
 import { type Benchmark, timed } from './row.ts';
 
 const ROUNDS = 6;
@@ -15,9 +12,7 @@ const SEEDS_PER_ROUND = 250;
 
 /** The two take turns, and the best round of each counts. */
 function speedRatio(): number {
-  const parsed = parse(findMeasurement('measure-randomness')?.text ?? '');
-  if (!parsed.ok) throw new Error('the measurement can’t be read');
-  const rows = rowLabels(parsed.scenario).map((_, row) => rowScenario(parsed.scenario, row));
+  const rows = figure16Rows();
   let world = createWorld(BUSY_SCENARIO);
   let [long, short] = [0, 0];
   for (let round = 0; round < ROUNDS; round++) {

@@ -30,15 +30,15 @@ export async function inChromium<T>(
   }
 }
 
-/** Builds and serves the page, then calls `measure` with a blank tab and the URL. */
-export async function onPage<T>(measure: (page: Page, address: string) => Promise<T>): Promise<T> {
+/** Builds and serves the page, then calls `measure` with a blank tab, the URL and the browser. */
+export async function onPage<T>(measure: (page: Page, address: string, browser: Browser) => Promise<T>): Promise<T> {
   await ensureBuilt();
   const server = await preview({ logLevel: 'silent', preview: { port: 5391, host: '127.0.0.1', strictPort: false } });
   try {
     return await inChromium(async (browser) => {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
       const [address = ''] = server.resolvedUrls?.local ?? [];
-      return measure(page, address);
+      return measure(page, address, browser);
     });
   } finally {
     await server.close();

@@ -1,7 +1,8 @@
 // Measures the time from an edit of the script to its new marks and picture, without the pause for typing.
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { againstBaseline } from './baseline.ts';
 import { onPage } from './onPage.ts';
+import { againstRuns } from './reference.ts';
 import type { Benchmark, Measured } from './row.ts';
 
 const EDITS = 15;
@@ -21,7 +22,7 @@ async function timeEdit(text: HTMLElement, line: string): Promise<number> {
 }
 
 /** The edits are at the end of the script, so that the picture needs the whole run, too. */
-async function measureEdits(page: Page, address: string): Promise<Measured> {
+async function measureEdits(page: Page, address: string, browser: Browser): Promise<Measured> {
   // The page would restore the draft of the previous round.
   await page.goto('about:blank');
   await page.addInitScript(() => {
@@ -34,22 +35,19 @@ async function measureEdits(page: Page, address: string): Promise<Measured> {
   await text.press('ControlOrMeta+End');
   await text.locator('.cm-line[data-tone=passed]').last().click();
   await page.keyboard.press('End');
-  const times: number[] = [];
-  for (let i = 1; i <= EDITS; i++) {
+  let edits = 0;
+  return againstRuns(browser, { rounds: EDITS, runs: 5 }, async () => {
     await page.waitForTimeout(200);
-    times.push(await text.evaluate(timeEdit, `wait ${i}`));
-  }
-  times.sort((a, b) => a - b);
-  return { value: times[Math.floor(EDITS / 2)] ?? Number.NaN, detail: `slowest ${Math.round(Math.max(...times))}` };
+    return text.evaluate(timeEdit, `wait ${++edits}`);
+  });
 }
 
 export const script: readonly Benchmark[] = [
   {
     name: 'an edit of figure-8: new marks and picture, median',
-    budget: 257,
-    aim: 100,
-    unit: 'ms',
-    calibration: 'page',
-    run: () => onPage((page, address) => againstBaseline(address, (url) => measureEdits(page, url))),
+    budget: 0.5,
+    aim: 0.25,
+    unit: 'times',
+    run: () => onPage((page, address, browser) => againstBaseline(address, (url) => measureEdits(page, url, browser))),
   },
 ];
