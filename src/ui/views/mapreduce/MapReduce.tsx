@@ -130,7 +130,7 @@ function CustomCodePrompt({ job, missing }: { readonly job: JobSetup; readonly m
     <section className="invitation own-code" aria-label={t`Own code`}>
       <div>
         <h3>{t`This job has its own map and reduce functions.`}</h3>
-        <p>{t`The job starts once you allow this code to run. The sandbox gives it no access to the page, the network, storage or the clock, and limits its time and memory.`}</p>
+        <p>{t`This code hasn’t run yet. The job starts once you allow that. The sandbox gives the code no access to the page, the network, storage or the clock, and limits its time and memory.`}</p>
         <Button className="solid" aria-disabled={running} onClick={() => !running && void run()}>
           <Play aria-hidden="true" /> {running ? t`Running…` : t`Run this code in the sandbox`}
         </Button>
