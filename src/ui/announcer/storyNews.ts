@@ -108,7 +108,8 @@ export function storyNews(
   bugTitle: ActionContext['bugTitle'] = String,
 ): { readonly texts: readonly string[]; readonly untold: Untold } {
   if (state.playing && commands.length === 0 && nowMs < untold.dueMs) return { texts: [], untold };
-  const isFromSender = createIsFromSender(state.shared, selectUserCommands(state));
+  // With nothing to say, this runs in every frame, and finding the sender's actions compares all commands.
+  const isFromSender = createIsFromSender(untold.actions.length > 0 ? state.shared : null, selectUserCommands(state));
   const past = [
     ...actionTexts(untold.actions, { isFromSender, bugTitle }),
     ...commands.map((command) => ({ step: command.step, text: decisionText(command, state.events) })),
