@@ -237,7 +237,9 @@ for (const [moment, at] of [
     expect(await keptRuns(playground)).toBe(0);
 
     await page.evaluate((hash) => location.assign(hash), link);
-    await expect(playground.node('n4')).toHaveCount(0);
+    // Opening a link closes dialogs. The page marks its history entry when it's done.
+    await expect(playground.scenarioButton).toContainText('Untitled');
+    await page.waitForFunction(() => history.state !== null);
     await playground.command('pause n2');
     await expect(playground.story).toContainText('You paused');
     await watchLabTest(playground);
