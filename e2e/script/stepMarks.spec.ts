@@ -141,3 +141,11 @@ test('the logs and the card tell the same refusal, and "Why?" follows its own se
   await playground.open('#v=1&p=exactly-once&at=98.659&tab=step');
   await expect(page.locator('.step-headline')).toContainText('confirmed by 2 of 3. Why? n1 skips entry 4');
 });
+
+test('a verdict without room is told below the caption while the step’s card is folded away', {
+  tag: '@phone-only',
+}, async ({ playground, page }) => {
+  await playground.open('#v=1&p=stale-read&at=92.419&tab=logs&open=step');
+  await expect(page.locator('.step-event')).toBeHidden();
+  await expect(page.locator('.verdict-list')).toContainText('n5 doesn’t vote for n3');
+});

@@ -1,6 +1,7 @@
 // Writes the verdicts that have no room on the ring: below a lesson's ring, or below Play's caption.
 import { type ReactNode, useContext, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import { selectIsStepMarked } from '../../store/selectors.ts';
 import { selectIsStill } from '../../store/stillPicture.ts';
 import { usePage } from '../../store/store.ts';
@@ -31,8 +32,11 @@ function Notes({ verdicts, placed, resizesStage, hasTerms }: Props): ReactNode {
     (one) => kept.includes(one) || !placed.some(({ node, isWhole }) => node === one.node && isWhole),
   );
   if (resizesStage && noted.some((one) => !kept.includes(one))) setKept(noted);
-  // In Play, the card of the marked step has the same sentence.
-  const toldStep = usePage((state) => (!resizesStage && selectIsStepMarked(state) ? state.step : null));
+  // In Play, the card of the marked step has the same sentence. A phone shows that card only in its tab.
+  const isPhone = useMedia(ONE_PANEL_QUERY);
+  const toldStep = usePage((state) =>
+    !resizesStage && selectIsStepMarked(state) && (!isPhone || state.tab === 'step') ? state.step : null,
+  );
   return noted
     .filter(({ source }) => source.type === 'EntryWaits' || source.step !== toldStep)
     .map((verdict) => <li key={verdict.node}>{verdictSentence(verdict, hasTerms)}</li>);
