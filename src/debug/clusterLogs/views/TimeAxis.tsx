@@ -40,7 +40,7 @@ export function TimeAxis({ cluster, chosen, choose }: Props) {
     <figure className="time-axis">
       <figcaption>
         <h3>{t`Who led when`}</h3>
-        {leaderless.length > 0 && <span className="muted">{t`No leader for at least ${lost} in all`}</span>}
+        {leaderless.length > 0 && <span className="muted">{t`Members missed a leader for ${lost} in all`}</span>}
       </figcaption>
       <div className="time-lanes" role="toolbar" aria-label={t`Who led when`} onKeyDown={moveFocus}>
         {lanes.map(({ key, name, own }) => (
