@@ -240,6 +240,7 @@ for (const [moment, at] of [
     // Opening a link closes dialogs. The page marks its history entry when it's done.
     await expect(playground.scenarioButton).toContainText('Untitled');
     await page.waitForFunction(() => history.state !== null);
+    await expect(playground.node('n4')).toHaveCount(0);
     await playground.command('pause n2');
     await expect(playground.story).toContainText('You paused');
     await watchLabTest(playground);
