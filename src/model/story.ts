@@ -135,6 +135,7 @@ export type OutcomeBody =
       readonly server: NodeId;
       /** An earlier episode has sent it. */
       readonly isEarlier: boolean;
+      readonly wasHeld: OpenRequest['wasHeld'];
       /** It's a read that no leader has appended. */
       readonly skipsLog: boolean;
     }
@@ -207,6 +208,11 @@ export interface OpenRequest {
   /** The last copy that was skipped, or 0. */
   readonly skipped: LogIndex;
   readonly isCommitted: boolean;
+  /**
+   * It was queued or stuck at a later fault or repair, or queued behind an answer that has its own line. So its answer
+   * is told at its own time.
+   */
+  readonly wasHeld: boolean;
   /**
    * What the story has said of its wait. `reason` is a lasting obstacle, or what has become of its entry. It replaces a failed
    * attempt, and also a shard's move, which is usually soon over.

@@ -12,6 +12,7 @@ import type { Action, Episode, OutcomeKind, RequestProgress, Story } from '../..
 import { clerksOf, hasActiveWorkload, isCut, nodeOf, serversOf, type World } from '../../model/world.ts';
 import { settledCommand } from '../world/settledCommand.ts';
 import { findDueCandidates, mayHinder, recordFault } from './faults.ts';
+import { holdAtAction } from './heldRequests.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 import { followRequest, MAX_REQUESTS, recordWaits } from './requests.ts';
 import { recordStanding } from './standing.ts';
@@ -37,7 +38,7 @@ function addAction(last: Story, action: Action, step: Step): Story {
   // Of several entries without a client, the newest is followed. Several requests get a line for each answer.
   const isFollowed = action.op?.type === 'value' || story.actions.every(({ op }) => op === null);
   return {
-    ...followRequest(story, action.op),
+    ...followRequest(holdAtAction(story, action, step.before), action.op),
     actions: [...story.actions, action],
     unhindered: story.unhindered.filter((id) => !mayHinder(action, id, step)),
     request: action.op === null ? story.request : isFollowed ? firstProgress(action.op) : null,

@@ -15,6 +15,7 @@ import type { Entry } from '../../model/raft/raft.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
 import type { OpenRequest, RequestProgress, Story } from '../../model/story.ts';
 import { nodeOf, type World } from '../../model/world.ts';
+import { holdBehind } from './heldRequests.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 
 /** How many requests are followed. A script can queue thousands, and only the answers to the latest are told. */
@@ -28,6 +29,7 @@ export function followRequest(story: Story, op: Op | null): Story {
     failure: null,
     skipped: 0,
     isCommitted: false,
+    wasHeld: false,
     told: 'nothing',
     stage: 'sent',
   };
@@ -121,12 +123,15 @@ export function afterAnswer(story: Story, event: EventOf<'OperationReturned'>, {
   const arrival = events.find(({ type }) => type === 'MessageDelivered');
   const server = arrival && 'envelope' in arrival ? arrival.envelope.from : (pending?.server ?? '');
   const isEarlier = request.episode !== story.step;
-  // An answer that nothing has held up owes nothing to the actions since its request.
-  const home = isEarlier && kind === 'answered' && request.told === 'nothing' && { home: request.episode };
+  const { wasHeld } = request;
+  // An answer that nothing has held up owes nothing to the actions since its request, and is told with that request.
+  const hasOwnLine = wasHeld || kind === 'retried' || (isEarlier && request.told !== 'nothing');
+  const home = isEarlier && !hasOwnLine && { home: request.episode };
   const skipsLog = isKvRead(op) && request.stage === 'sent';
   const group = isKvOp(op) ? groupOfProcess(world.processes, server) : null;
-  const body = { kind, op, result, server, isEarlier, skipsLog } as const;
-  return withOutcomes(story, { ...body, ...home, group, ref: refOf(event), nodes: [clerk] });
+  const body = { kind, op, result, server, isEarlier, wasHeld, skipsLog } as const;
+  const next = hasOwnLine ? holdBehind(story, request.op) : story;
+  return withOutcomes(next, { ...body, ...home, group, ref: refOf(event), nodes: [clerk] });
 }
 
 /** Tells that a copy of a request was skipped. Every server skips the same entries, so the first stands for all. */

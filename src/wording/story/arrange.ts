@@ -30,6 +30,6 @@ export function arrangeAlone(episode: Episode): Episode {
 
 const stays = ({ home }: Outcome): boolean => home === undefined;
 
-/** Whether the outcome is an answer that has its own line, under a later action than its request. */
+/** Whether the outcome is an answer that has its own line, because it can't be told beside its request. */
 export const isLateAnswer = (outcome: Outcome): boolean =>
-  'isEarlier' in outcome && outcome.isEarlier && stays(outcome);
+  'isEarlier' in outcome && (outcome.isEarlier || outcome.wasHeld) && stays(outcome);

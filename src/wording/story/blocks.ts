@@ -123,6 +123,13 @@ function randomRow(series: readonly [Pick<Episode, 'step' | 'actions'>, ...Pick<
   return { key: `${step} random`, kind: 'action', text, step: actions.at(-1)?.ref.step ?? step };
 }
 
+/** Returns all that a shrunk series tells: the answers that earlier requests refer to. */
+function lateAnswerRows(series: Series, world: World): StoryRow[] {
+  return series
+    .filter(({ outcomes }) => outcomes.some(isLateAnswer))
+    .flatMap((episode) => outcomeRows({ ...episode, outcomes: episode.outcomes.filter(isLateAnswer) }, world, 'brief'));
+}
+
 /**
  * Returns the blocks before the current one, shrunk unless their step is in `opened`. Only the last `limit` are told, and those with
  * a note or a bug.
@@ -138,28 +145,28 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     (episode.request?.clerk === null
       ? episode.request.done.commit !== undefined
       : episode.actions.every((one) => isSmall(one) && answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
-  const kindOf = (one: Episode): string | null =>
-    isRandom(one) ? 'random' : isPlain(one) ? (one.actions[0]?.command.type ?? null) : null;
-
-  // A series of random faults shows no lines until it's opened.
-  const isFolded = (series: Series): boolean => series.length > 1 && isRandom(series[0]) && !opened.has(series[0].step);
-  const isToldLater = (answer: Answer | undefined): boolean =>
-    answer !== undefined &&
-    isLateAnswer(answer) &&
-    !all.some((series) => isFolded(series) && series.some(({ outcomes }) => outcomes.includes(answer)));
+  const hasAnswerBelow = (actions: readonly Action[]): boolean =>
+    actions.map(answerTo).some((answer) => answer !== undefined && isLateAnswer(answer));
+  // A series has one remark, so requests that are answered below don't join those that were answered at once.
+  const kindOf = (episode: Episode): string | null => {
+    if (isRandom(episode)) return 'random';
+    return isPlain(episode) ? `${episode.actions[0]?.command.type} ${hasAnswerBelow(episode.actions)}` : null;
+  };
 
   /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
   function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {
     const [answer, ...others] = actions.map(answerTo);
     const ops = actions.map(({ op }) => op).filter(isClientOp);
+    const isBelow = hasAnswerBelow(actions);
     if (ops.some((op) => isAwaited(world, op))) {
       const answered = ops.filter((op) => isAnswered(world, op)).length;
+      if (isBelow) return t`${answered} of ${ops.length} answered, see below`;
       return answered === 0 ? t`no answer yet` : t`${answered} of ${ops.length} answered`;
     }
     if (!answer || others.includes(undefined)) return '';
-    if ([answer, ...others].some(isToldLater)) return t`answered below`;
+    if (isBelow) return t`answered below`;
     const hasLine = (told: Answer | undefined): boolean =>
-      told !== undefined && !isLateAnswer(told) && (hasAllLines || told.kind === 'retried');
+      told !== undefined && (hasAllLines || told.kind === 'retried');
     if ([answer, ...others].every(hasLine)) return '';
     return others.length > 0 ? t`all answered` : answerText(answer.op, answer.result);
   }
@@ -179,7 +186,9 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   function bodyOf(series: Series, isOpen: boolean): StoryRow[] {
     const [first] = series;
     if (series.length > 1)
-      return isOpen ? series.flatMap((one) => [...headingOf([one]), ...bodyOf([one], !isPlain(one))]) : [];
+      return isOpen
+        ? series.flatMap((one) => [...headingOf([one]), ...bodyOf([one], !isPlain(one))])
+        : lateAnswerRows(series, world);
     if (isOpen) return outcomeRows(first, world, 'past');
     // The remark has the answer.
     const areAnswered = hasOnlyRequests(first) && first.actions.every(answerTo);

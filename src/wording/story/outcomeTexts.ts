@@ -192,7 +192,8 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
         ? t`${who} got its answer to “${truncatedOpText(op)}” from ${server}, without an entry: ${answerText(op, result)}.`
         : t`${who} got its answer to “${truncatedOpText(op)}”: ${answerText(op, result)}.`,
     mixed: ({ who }, times, all) => {
-      const earlier = all.filter(isLateAnswer).length;
+      const earlier = all.filter((answer) => answer.isEarlier && isLateAnswer(answer)).length;
+      if (earlier === times) return t`${who} got ${times} answers to earlier requests.`;
       return earlier > 0
         ? t`${who} got ${times} answers, ${earlier} of them to earlier requests.`
         : t`${who} got ${times} answers.`;

@@ -82,7 +82,7 @@ const ANSWER = /got its answer| again, and \w+ answered|^(“.*”: )?Answer /;
 const COUNTED_ANSWERS = /got (\d+|their) answers/;
 
 /** Whether one of the rows gives the answer to a request. With `mayCount`, a line that counts answers will do. */
-function hasAnswer(rows: readonly StoryRow[], op: Op, world: World, mayCount: boolean): boolean {
+export function hasAnswer(rows: readonly StoryRow[], op: Op, world: World, mayCount: boolean): boolean {
   const { returnedStep, clerk = '' } = toArray(world.operations).find((operation) => isEqual(operation.op, op)) ?? {};
   return rows.some(
     ({ text, step }) =>
@@ -117,9 +117,12 @@ function isRemarkTrue(
   }
   const answered = results.filter(Boolean).length;
   if (remark === 'no answer yet') return waits && answered === 0;
-  if (/^\d+ of /.test(remark)) return waits && answered > 0 && remark === `${answered} of ${ops.length} answered`;
+  if (remark.endsWith(' below') && !ops.some((op) => hasAnswer([...rows, ...(below ?? [])], op, world, true)))
+    return false;
+  if (/^\d+ of /.test(remark))
+    return waits && answered > 0 && remark.startsWith(`${answered} of ${ops.length} answered`);
   if (remark === '') return areAnswered ? ops.every((op) => hasAnswer(rows, op, world, true)) : !waits || !below;
-  if (remark === 'answered below') return areAnswered && ops.some((op) => hasAnswer(below ?? [], op, world, true));
+  if (remark === 'answered below') return areAnswered;
   if (ops.every((op) => hasAnswer([...rows, ...(below ?? [])], op, world, false))) return false;
   if (remark === 'all answered') return areAnswered && ops.length > 1;
   return ops.length === 1 && areAnswered && isAnswerTrue(remark, results[0]);

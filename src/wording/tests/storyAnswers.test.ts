@@ -1,0 +1,118 @@
+// No answer is told above an action that it needed, and a client's answers stand in their order.
+import { expect, it } from 'vitest';
+import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { stageBlock } from '../story/blocks.ts';
+import { newestText } from '../story/episodeRows.ts';
+import { judgeAnswers, mixedRun, pressedRun, pressSequences } from './storyAnswers.fixture.ts';
+import { blockTexts, sourceAt, wholeStory } from './toldStory.fixture.ts';
+
+function expectRightPlaces<T>(cases: readonly T[], play: (input: T) => ReturnType<typeof mixedRun>) {
+  const verdicts = cases.map((input) => ({ input, ...judgeAnswers(play(input)) }));
+  expect(verdicts.filter(({ problems }) => problems.length > 0).slice(0, 5)).toEqual([]);
+  expect(verdicts.filter(({ needy }) => needy > 0).length).toBeGreaterThan(cases.length / 10);
+}
+
+it.each([
+  ['nodes 5 clerks 2 seed 1001', 100],
+  ['nodes 3 clerks 1', 60],
+  ['nodes 3 clerks 2', 10],
+])('holds for any five presses and Heal: %s, %i ms apart', { ...LONG, timeout: 180_000 }, (setup, waitMs) => {
+  const sequences = pressSequences(5).filter((presses) => presses.includes('W'));
+  expectRightPlaces(sequences, (presses) => pressedRun(setup, `${presses}H`, waitMs));
+});
+
+for (const [first, last] of [
+  [1, 4],
+  [5, 320],
+] as const)
+  it(`holds with reads, shards and pauses (seeds ${first} to ${last})`, {
+    ...longUnless(first === 1),
+    timeout: 180_000,
+  }, () => {
+    expectRightPlaces(
+      Array.from({ length: last - first + 1 }, (_, i) => first + i),
+      mixedRun,
+    );
+  });
+
+const source = (script: string, tick = 3000) =>
+  sourceAt(`nodes 5 clerks 2 snapshot 350 seed 1001\ntimeout n1\nawait applied 1 on 5\n${script}`, tick);
+const told = (script: string, tick?: number) => wholeStory(source(script, tick)).slice(2);
+const ofClients = (rows: string[]) => rows.filter((row) => !/^- (?!c\d)/.test(row));
+
+const QUEUED = '@300 crash n1 n2 n3\n@400 call c1 put x 1\n@500 call c1 put x 2\n@1500 restart n1 n2 n3';
+
+it('answers a queued write below the restart, also on the stage and in a phone’s one line', () => {
+  expect(ofClients(told(QUEUED))).toMatchInlineSnapshot(`
+    [
+      "The scenario crashed n1, n2 and n3.",
+      "c1 sent “put x 1”. [answered below]",
+      "c1 sent “put x 2”. [answered below]",
+      "The scenario restarted n1, n2 and n3.",
+      "- c1 sent “put x 1” again, and n4 answered: ok.",
+      "- c1 got its answer to “put x 2”: ok.",
+    ]
+  `);
+  const end = source(QUEUED);
+  expect(blockTexts(stageBlock(end)).at(-1)).toBe('- c1 got its answer to “put x 2”: ok.');
+  expect(newestText(end.story, end.world)).toBe('c1 got its answer to “put x 2”: ok.');
+});
+
+it('does so if the requests and the repair are one quick series', () => {
+  expect(
+    ofClients(told('@300 pause followers; call c1 put x 1; call c1 get x; resume all\n@900 crash n2')),
+  ).toMatchInlineSnapshot(`
+    [
+      "The scenario paused n2, n3, n4 and n5.",
+      "c1 sent 2 requests. [answered below]",
+      "The scenario resumed n2, n3, n4 and n5.",
+      "- c1 got its answer to “put x 1”: ok.",
+      "- c1 got its answer to “get x”: x is 1.",
+      "The scenario crashed n2.",
+    ]
+  `);
+});
+
+it('keeps an answer with its request if that was under way, or queued only at other requests', () => {
+  expect(told('@300 call c1 put x 1 to n1\n@310 crash n2\n@900 crash n3')[0]).toBe('c1 sent “put x 1” to n1. [ok]');
+  expect(told(`@300 repeat 4 { call c1 put x 1 }\n@360 call c2 get x\n@900 crash n3`)[0]).toMatch(/\[all answered\]$/);
+});
+
+it('points below from a partly answered group, and from no request that was answered at once', () => {
+  const script =
+    '@200 call c1 get x\n@400 call c1 put x 1; call c1 put x 2\n@405 pause c1\n@500 resume c1\n@510 pause c1';
+  expect(ofClients(told(script))).toMatchInlineSnapshot(`
+    [
+      "c1 sent “get x”. [x doesn’t exist]",
+      "c1 sent 2 writes. [1 of 2 answered, see below]",
+      "The scenario paused c1.",
+      "The scenario resumed c1.",
+      "- c1 got its answer to “put x 1”: ok.",
+      "The scenario paused c1.",
+    ]
+  `);
+  expect(
+    ofClients(told('@200 call c1 get x\n@400 repeat 7 { call c1 put x 1 }\n@460 crash n2')),
+  ).toMatchInlineSnapshot(`
+    [
+      "c1 sent “get x”. [x doesn’t exist]",
+      "c1 sent 7 writes. [answered below]",
+      "The scenario crashed n2.",
+      "- c1 got 6 answers to earlier requests.",
+    ]
+  `);
+});
+
+it('shows a late answer under random faults that are folded into one line', () => {
+  const script = '@300 repeat 3 { call c1 put x 1 }\nnemesis crash restart every 60..70 until 700\n@2900 crash n2';
+  expect(told(script).slice(0, -2)).toMatchInlineSnapshot(`
+    [
+      "c1 sent 3 writes. [answered below]",
+      "The scenario started random faults.",
+      "- Leader n1 could reach every voter.",
+      "7 random faults and repairs happened.",
+      "- c1 got its answer to “put x 1”: ok.",
+      "- c1 got its answer to “put x 1”: ok.",
+    ]
+  `);
+});
