@@ -4,6 +4,7 @@ import { groupBy } from '../../model/base/groupBy.ts';
 import { portOf } from './addresses.ts';
 import { type EvidenceLine, findElectionCause } from './causes.ts';
 import { type MergedElection, mergeElections } from './elections.ts';
+import { addImpliedLeaders } from './impliedLeaders.ts';
 import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
 import { type MemberLog, splitLogsByMember } from './memberLogs.ts';
@@ -125,7 +126,7 @@ function hasWarnings(lines: readonly LogEvent[]): boolean {
 function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]): LoggedCluster {
   const { system } = written[0] as MemberLog;
   const logs = groupBy(written, ({ member }) => member);
-  const events = new Map([...logs].map(([member, pieces]) => [member, joinMemberLogs(pieces)]));
+  const events = new Map([...logs].map(([member, pieces]) => [member, addImpliedLeaders(joinMemberLogs(pieces))]));
   const spans = [...logs].flatMap(([member, pieces]) => {
     const lines = (events.get(member) ?? []).filter(({ kind }) => !STATUS_KINDS.has(kind));
     return splitIntoElectionSpans(
@@ -222,11 +223,10 @@ function toLoggedElection(election: MergedElection, system: LogSystem, size: num
     ...candidacyEvents.flatMap((event) => (event && candidate ? [[candidate.member, event] as const] : [])),
     ...(outcome ? [[outcome.writer, outcome.event] as const] : []),
   ];
-  const byWriter = groupBy(
-    [...new Map(all.map(([member, event]) => [event, member]))],
-    ([{ file }, member]) => `${file} ${member}`,
-  );
-  const evidence = [...byWriter.values()].flatMap((own) => own.sort(([a], [b]) => a.line - b.line));
+  // One line can be evidence twice, as a higher term and as its leader.
+  const distinct = new Map(all.map((item) => [`${item[1].file} ${item[1].line} ${item[1].text}`, item]));
+  const byWriter = groupBy([...distinct.values()], ([member, { file }]) => `${file} ${member}`);
+  const evidence = [...byWriter.values()].flatMap((own) => own.sort(([, a], [, b]) => a.line - b.line));
   return {
     term,
     firstTerm: oldTerm === null ? null : oldTerm + 1,
@@ -236,6 +236,6 @@ function toLoggedElection(election: MergedElection, system: LogSystem, size: num
     cause: ELECTION_SIGNS[sign],
     sign,
     about,
-    evidence: evidence.map(([event, member]) => toLogLine(member, event)),
+    evidence: evidence.map(([member, event]) => toLogLine(member, event)),
   };
 }

@@ -50,6 +50,9 @@ const slow =
     tookMs: durationMs(duration ?? took(text)),
   });
 
+/** Only the leader of a term sends these messages. */
+const LEADER_MESSAGES: readonly string[] = ['MsgApp', 'MsgHeartbeat', 'MsgSnap', 'MsgTimeoutNow', 'MsgReadIndexResp'];
+
 const PATTERNS: readonly LogPattern[] = [
   [
     regex('newRaft ID \\[peers: \\[([^\\]]*)\\], term: N'),
@@ -73,8 +76,15 @@ const PATTERNS: readonly LogPattern[] = [
     ([self, peer, term]) => ({ kind: 'loses-leader', self, peer, term: parseTerm(term) }),
   ],
   [
-    regex('ID \\[term: N\\] received a \\w+ message with higher term from ID \\[term: N\\]'),
-    ([self, old, peer, term]) => ({ kind: 'hears-term', self, peer, oldTerm: parseTerm(old), term: parseTerm(term) }),
+    regex('ID \\[term: N\\] received a (\\w+) message with higher term from ID \\[term: N\\]'),
+    ([self, old, type = '', peer, term]) => ({
+      kind: 'hears-term',
+      self,
+      peer,
+      leader: LEADER_MESSAGES.includes(type) ? peer : undefined,
+      oldTerm: parseTerm(old),
+      term: parseTerm(term),
+    }),
   ],
   [
     regex('ID \\[logterm[^\\]]*\\] (?:cast MsgVote|voted) for ID \\[[^\\]]*\\] at term N'),

@@ -116,7 +116,7 @@ function divide({ system, lines }: LogStream, label: string, known: readonly Mem
   const [only, second] = namedWriters(lines);
   const own = second === undefined ? pieces.find((piece) => namedWriters(piece).size > 0) : undefined;
   const isMerged = (part: readonly LogEvent[], writer: MemberId | undefined): boolean =>
-    system === 'hashicorp' && hasSeveralWriters(part, writer);
+    hasSeveralWriters(system, part, writer);
   return pieces.flatMap((piece, i): MemberLog[] => {
     const [member, ...others] = namedWriters(piece);
     if (member !== undefined) {

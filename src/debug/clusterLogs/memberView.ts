@@ -86,7 +86,9 @@ export function nextRole(system: LogSystem, member: MemberId, old: Role, event: 
     if (hasLeader && leader === old.leader && term === old.term) return old;
     // A follower of hashicorp/raft doesn't log its term.
     const known = kind === 'leads' ? term : (event.term ?? null);
-    return { ...begins, role: leader === member ? 'leader' : 'follower', leader, term: known, leaderTerm: known };
+    const role = leader === member ? 'leader' : 'follower';
+    // A leader that is known only by its message may have won long before.
+    return { ...begins, role, leader, term: known, leaderTerm: known, isFirstExact: event.leader === undefined };
   }
   // This line comes late, so it counts only if no other has said more.
   const mayLead = !old.last || (hasLeader && (old.leader ?? member) === member);
@@ -268,7 +270,7 @@ function brokenLinks(
         (event.kind === 'probe-failed' && (msBetween(success, event) ?? Infinity) > PROBE_MS),
     );
     const last = failures.at(-1);
-    if (!to || !last || !isRecent(last) || isOutsideConfiguration(to, events)) return [];
+    if (!to || to === from || !last || !isRecent(last) || isOutsideConfiguration(to, events)) return [];
     // An etcd that shuts down closes its streams, and then answers for a moment that it doesn't know the caller.
     const isShutdown = (event: LogEvent) =>
       event !== failures[0] &&

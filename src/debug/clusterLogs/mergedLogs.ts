@@ -1,6 +1,6 @@
-// Notices that somebody has merged the logs of several servers of hashicorp/raft, few of whose lines name their writer.
-import type { LogEvent } from './logEvent.ts';
-import type { MemberId } from './report.ts';
+// Notices that somebody has merged several servers' logs without prefixes. Many lines don't name their writer.
+import type { LogEvent, LogEventKind } from './logEvent.ts';
+import type { LogSystem, MemberId } from './report.ts';
 import { msBetween } from './spans.ts';
 
 /** `server1: ` or `[consul-b] ` before the date. The name of a rotated file, such as `consul.log.1`, is no such label. */
@@ -10,11 +10,31 @@ const ANNOUNCEMENT = /New leader elected: \S+/;
 /** No server wins two elections within this time, with Consul's timeouts. */
 const SAME_ELECTION_MS = 1000;
 
-/** Whether the lines can't all be from `writer`. A failed call to itself proves nothing: an old id may have its address. */
-export function hasSeveralWriters(lines: readonly LogEvent[], writer: MemberId | undefined): boolean {
+/** Whether the lines can't all be from `writer`. */
+export function hasSeveralWriters(
+  system: LogSystem,
+  lines: readonly LogEvent[],
+  writer: MemberId | undefined,
+): boolean {
+  if (writer !== undefined && callsItself(system, lines, writer)) return true;
+  if (system === 'etcd') return false;
   const labels = new Set(lines.flatMap(({ text }) => LABEL.exec(text)?.[1] ?? []));
   const missesItself = lines.some(({ kind, peer }) => kind === 'times-out' && !!peer && peer === writer);
   return labels.size > 1 || missesItself || repeatsAnnouncement(lines) || timesOutAsLeader(lines);
+}
+
+const LINK_KINDS: readonly LogEventKind[] = ['connected', 'disconnected', 'probe-failed'];
+
+/**
+ * Whether a line is about a link to the writer. A server of hashicorp/raft does call its own address if an old id has
+ * that too. Such a call gets a connection, so only a failure to dial counts, and only if the log shows no second id.
+ */
+function callsItself(system: LogSystem, lines: readonly LogEvent[], writer: MemberId): boolean {
+  const calls = lines.filter(({ kind, peer }) => peer === writer && LINK_KINDS.includes(kind));
+  if (system === 'etcd') return calls.length > 0;
+  if (!calls.some(({ failure }) => failure === 'refused')) return false;
+  const own = lines.flatMap(({ names = [] }) => names).filter(([address]) => address === writer);
+  return new Set(own.map(([, id]) => id)).size <= 1;
 }
 
 function repeatsAnnouncement(lines: readonly LogEvent[]): boolean {

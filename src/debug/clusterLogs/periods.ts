@@ -1,8 +1,11 @@
 // Lays a cluster's elections on one axis of time. This trusts the members' clocks, but never lets time go back.
 
+import { groupBy } from '../../model/base/groupBy.ts';
 import type { MergedElection } from './elections.ts';
-import type { ClusterStatus, LeaderPeriod, LogTime } from './report.ts';
-import { firstEventOfKind } from './spans.ts';
+import type { LogEvent } from './logEvent.ts';
+import type { MemberView } from './memberView.ts';
+import type { ClusterStatus, LeaderPeriod, LogSystem, LogTime, MemberId } from './report.ts';
+import { type ElectionSpan, firstEventOfKind } from './spans.ts';
 
 type Change = Pick<LeaderPeriod, 'leadership' | 'leader' | 'term'> & { readonly from: LogTime | null | undefined };
 type EndState = Pick<ClusterStatus, 'leadership' | 'leader' | 'term' | 'since'>;
@@ -12,27 +15,78 @@ const NOBODY = { leader: null, term: null } as const;
 const inOrder = (times: readonly (LogTime | null | undefined)[]): LogTime[] =>
   times.flatMap((time) => time ?? []).sort((a, b) => a.ms - b.ms);
 
-function changesIn({ spans, leader, previous, term, outcome }: MergedElection): Change[] {
-  // Another member may have been cut off long before the leader was lost.
-  const main = spans.filter(({ member }) => member === leader || member === previous);
-  const [from] = inOrder((main.length > 0 ? main : spans).map(({ during }) => during[0]?.time));
-  const lost: Change = { from, leadership: 'none', ...NOBODY };
-  if (outcome) return [lost, { from: outcome.event.time, leadership: 'leader', leader, term }];
-  const tries = spans.map(({ during }) => firstEventOfKind(during.toReversed(), 'stands', 'times-out')?.time);
-  return [lost, { from: inOrder(tries).at(-1), leadership: 'unknown', ...NOBODY }];
+/** For each member, the times at which it logged that it had a leader, without naming it. */
+type Sightings = ReadonlyMap<MemberId, readonly LogTime[]>;
+
+const startTime = ({ during }: ElectionSpan): LogTime | null | undefined => during.find(({ time }) => time)?.time;
+
+function leaderLost(spans: readonly ElectionSpan[]): Change {
+  return { from: inOrder(spans.map(startTime))[0], leadership: 'none', ...NOBODY };
 }
 
-/** `times` has the first and the last time of each member's log. */
+/**
+ * Returns the change to an unknown leader, after the members' last try to be elected. A follower of hashicorp/raft
+ * doesn't log that it has found a leader, so without any try, it may have had one at once.
+ */
+function winnerMissed(system: LogSystem, spans: readonly ElectionSpan[]): Change {
+  const tries = spans.map(({ during }) => firstEventOfKind(during.toReversed(), 'stands', 'times-out')?.time);
+  const from = inOrder(tries).at(-1) ?? (system === 'hashicorp' ? leaderLost(spans).from : null);
+  return { from, leadership: 'unknown', ...NOBODY };
+}
+
+/** Returns those of one member's spans after which it heard from a leader, before its last span began. */
+function spansBeforeLastLeader(own: readonly ElectionSpan[], sightings: readonly LogTime[]): ElectionSpan[] {
+  const starts = own.map((span) => startTime(span)?.ms ?? Number.NaN);
+  const last = own.findLastIndex(({ standsAtOnce, during: [first] }, i) => {
+    if (i === 0 || standsAtOnce || (first?.kind === 'times-out' && first.peer)) return true;
+    return sightings.some(({ ms }) => ms > (starts[i - 1] ?? ms) && ms < (starts[i] ?? ms));
+  });
+  return own.slice(0, last);
+}
+
+function changesIn(system: LogSystem, election: MergedElection, sightings: Sightings): Change[] {
+  const { spans, leader, previous, term, outcome } = election;
+  // Another member may have been cut off long before the leader was lost.
+  const main = spans.filter(({ member }) => member === leader || member === previous);
+  const witnesses = (main.length > 0 ? main : spans).toSorted(
+    (a, b) => (startTime(a)?.ms ?? 0) - (startTime(b)?.ms ?? 0),
+  );
+  const earlier = [...groupBy(witnesses, ({ member }) => member)].flatMap(([member, own]) =>
+    spansBeforeLastLeader(own, sightings.get(member) ?? []),
+  );
+  const ended = new Set(earlier);
+  const isCurrent = (span: ElectionSpan): boolean => !ended.has(span);
+  return [
+    ...earlier.flatMap((span) => [leaderLost([span]), winnerMissed(system, [span])]),
+    leaderLost(witnesses.filter(isCurrent)),
+    outcome
+      ? { from: outcome.event.time, leadership: 'leader', leader, term }
+      : winnerMissed(system, spans.filter(isCurrent)),
+  ];
+}
+
+const sightingTimes = (events: readonly LogEvent[]): LogTime[] =>
+  inOrder(events.filter(({ kind }) => kind === 'has-leader').map(({ time }) => time));
+
 export function leaderPeriods(
+  system: LogSystem,
   elections: readonly MergedElection[],
   state: EndState,
-  times: readonly (LogTime | null | undefined)[],
+  views: readonly MemberView[],
 ): LeaderPeriod[] {
+  const times = views.flatMap(({ events }) => [
+    events.find(({ time }) => time)?.time,
+    events.findLast(({ time }) => time)?.time,
+  ]);
+  const sightings = new Map(views.map(({ member, events }) => [member, sightingTimes(events)]));
   const [start, end] = [inOrder(times)[0], inOrder(times).at(-1)];
   if (!start || !end) return [];
   const { since, ...last } = state;
   const lastFrom = since ?? (state.leadership === 'unknown' ? end : start);
-  const changes: Change[] = [{ from: start, leadership: 'unknown', ...NOBODY }, ...elections.flatMap(changesIn)];
+  const changes: Change[] = [
+    { from: start, leadership: 'unknown', ...NOBODY },
+    ...elections.flatMap((election) => changesIn(system, election, sightings)),
+  ];
   const periods: LeaderPeriod[] = [];
   let to = end;
   for (const { from, ...change } of [{ ...last, from: lastFrom }, ...changes.reverse()]) {

@@ -224,10 +224,6 @@ export function clusterStatus(
         : [],
     ),
     slowness: views.flatMap((view) => slownessOf(system, view)),
-    periods: leaderPeriods(
-      elections,
-      state,
-      views.flatMap((view) => [view.events.find(({ time }) => time)?.time, endOf(view)?.time]),
-    ),
+    periods: leaderPeriods(system, elections, state, views),
   };
 }
