@@ -304,6 +304,27 @@ test('going to the address of a paused run leaves it the user’s own', async ({
   await expect(playground.story).toContainText('You crashed');
 });
 
+for (const [mistake, link, text] of [
+  ['an error', '#v=1&p=figure-9', 'This link can’t be opened'],
+  [
+    'a question about code',
+    `#v=1&t=${encodeURIComponent('raft 1\nrule adoptTerm {\n  return false;\n}')}`,
+    'return false',
+  ],
+] as const)
+  test(`the address from before ${mistake} opens again`, async ({ playground, page }) => {
+    await playground.open('#v=1&p=figure-8&at=145.660');
+    await expect(page).toHaveURL(/&e=/);
+    await playground.standsStill();
+    await page.evaluate(() => dispatchEvent(new Event('blur')));
+    const address = page.url();
+    await page.evaluate((hash) => location.assign(hash), link);
+    await expect(page.getByText(text).first()).toBeVisible();
+    await page.goto(address);
+    await expect(page.getByText(text)).toHaveCount(0);
+    await playground.atStep(145);
+  });
+
 test('an action in place of an undone one of the sender is the reader’s', async ({ playground, page }) => {
   await playground.open(`#v=1&at=40.300&t=${encodeURIComponent(SENDERS_RUN.replace(/@300.*/, ''))}`);
   await expect(playground.story).toContainText('The sender crashed n3');

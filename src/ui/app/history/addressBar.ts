@@ -1,6 +1,6 @@
 // Keeps the address bar a link to what is shown, without adding to the browser's history.
 import { replaceUrlFragment } from '../../store/saved/storage.ts';
-import { pageStore } from '../../store/store.ts';
+import { type PageState, pageStore } from '../../store/store.ts';
 import { addressFragment } from './address.ts';
 
 /** The least time between two updates. Safari, the strictest browser, has allowed as few as 100 in 30 s. */
@@ -8,9 +8,14 @@ const UPDATE_INTERVAL_MS = 400;
 
 let writtenFragment = '';
 
+/** Whether the address stays as it was typed, because the page says what is wrong with it, or asks about its code. */
+const keepsTypedAddress = ({ fault, dialog }: PageState): boolean => fault !== null || dialog === 'code';
+
 /** Whether the address bar already had this fragment for what is shown, so that going to it has added no history entry. */
-export const isShownFragment = (hash: string): boolean =>
-  hash !== '' && hash === writtenFragment && hash === addressFragment(pageStore.getState());
+export function isShownFragment(hash: string): boolean {
+  const state = pageStore.getState();
+  return hash !== '' && !keepsTypedAddress(state) && hash === writtenFragment && hash === addressFragment(state);
+}
 
 /** Starts the updates, and returns a function that asks for one. None is made while `mayUpdate` is false. */
 export function watchAddressBar(mayUpdate: () => boolean): () => void {
@@ -20,8 +25,7 @@ export function watchAddressBar(mayUpdate: () => boolean): () => void {
     clearTimeout(timer);
     timer = undefined;
     const state = pageStore.getState();
-    // The address stays while the page says what is wrong with it, or asks about its code.
-    if (!mayUpdate() || state.fault !== null || state.dialog === 'code') return;
+    if (!mayUpdate() || keepsTypedAddress(state)) return;
     writtenFragment = addressFragment(state);
     replaceUrlFragment(writtenFragment);
   }
