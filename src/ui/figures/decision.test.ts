@@ -391,3 +391,16 @@ for (const seed of [2, 3, 4, 5, 6, 7, 9])
     }
     expect(seen).toBeGreaterThan(0);
   });
+
+it('shows no other message’s verdict at the step of an idle heartbeat', () => {
+  const text = 'raft 1\nnodes 3\ntimeout n1\n@200 disconnect n3\ncall c1 put x 1\n@300 connect n3\nwait 200';
+  const shown = [...momentsOf(text)].flatMap((moment) => {
+    const arrival = moment.fresh.find((event) => event.type === 'MessageDelivered');
+    const envelope = arrival && 'envelope' in arrival ? arrival.envelope : null;
+    const isIdle =
+      envelope?.message.type === 'AppendEntries' && envelope.to === 'n2' && envelope.message.entries.length === 0;
+    if (!isIdle || decisionOf(moment).exchange?.request.to !== 'n3') return [];
+    return [decisionOf(moment, { arrived: messageId(envelope) }).exchange];
+  });
+  expect(new Set(shown)).toEqual(new Set([null]));
+});
