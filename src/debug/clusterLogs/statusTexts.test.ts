@@ -75,7 +75,7 @@ it('names an anonymous member by its file only if there are other logs', () => {
 
 it.each<[string, Status]>([
   ['a leads at the end of these logs, in term 2, since 10:00:00.', { since }],
-  ['a leads at the end of these logs.', { since, isSinceExact: false }],
+  ['a leads at the end of these logs, in term 2.', { since, isSinceExact: false }],
   ['a leads at the end of these logs.', { since, term: null }],
   ['a leads at the end of these logs.', { members: processes('stopped', 'stopped', 'stopped') }],
   ['There is a leader at the end of these logs.', { leader: null }],

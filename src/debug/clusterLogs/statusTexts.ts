@@ -70,6 +70,9 @@ function stateText(cluster: LoggedCluster): string {
   }
   if (leader === null) return t`There is a leader at the end of these logs.`;
   const who = subject(cluster, leader);
+  // The line of hashicorp/raft that shows a leader may be of a later term than its last known win.
+  if (term !== null && !isSinceExact && cluster.system === 'etcd')
+    return t`${who} leads at the end of these logs, in term ${term}.`;
   if (term === null || !time || !isSinceExact) return t`${who} leads at the end of these logs.`;
   return t`${who} leads at the end of these logs, in term ${term}, since ${time}.`;
 }

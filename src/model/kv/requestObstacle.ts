@@ -83,18 +83,21 @@ export function requestObstacle(world: World, op: Op, entry: RequestEntry | null
   // A client that moves shards gives its steps newer numbers.
   if (isKvOp(op) && pending?.op.requestId !== op.requestId) return { kind: 'given-up', client };
   if (!pending) return null;
-  const replies = arrivingReplies(world, clerk);
-  if (replies.some(({ result }) => result && !result.refusal)) return null;
+  if (isAnswerArriving(world, clerk)) return null;
   const own = entry ?? uncommittedEntry(world, pending.group, op);
   const lasting =
     (own ? proposerObstacle(world, own) : readObstacle(world, pending)) ??
     leaderObstacle(world, client, pending, own !== null) ??
     shardObstacle(world, op);
-  const why = replies.length === 0 ? attemptFailure(world, client, pending) : null;
+  const why = arrivingReplies(world, clerk).length === 0 ? attemptFailure(world, client, pending) : null;
   if (!why) return lasting;
   const attempt: FailedAttempt = { kind: 'attempt', why, client, server: pending.server, isOnly: pending.via !== null };
   return lasting ? { ...lasting, attempt } : attempt;
 }
+
+/** Whether the answer to the client's pending request is on its way, and can arrive. */
+export const isAnswerArriving = (world: World, clerk: ClerkNode): boolean =>
+  arrivingReplies(world, clerk).some(({ result }) => result && !result.refusal);
 
 function arrivingReplies(world: World, { id, pending }: ClerkNode): ClerkReply[] {
   return world.bus.flatMap((sent) => {

@@ -127,7 +127,9 @@ function randomRow(series: readonly [Pick<Episode, 'step' | 'actions'>, ...Pick<
 function lateAnswerRows(series: Series, world: World): StoryRow[] {
   return series
     .filter(({ outcomes }) => outcomes.some(isLateAnswer))
-    .flatMap((episode) => outcomeRows({ ...episode, outcomes: episode.outcomes.filter(isLateAnswer) }, world, 'brief'));
+    .flatMap((episode) =>
+      outcomeRows({ ...episode, standing: null, outcomes: episode.outcomes.filter(isLateAnswer) }, world, 'brief'),
+    );
 }
 
 /**

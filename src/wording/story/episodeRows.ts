@@ -63,14 +63,17 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
       isApart && row.number === 1 ? { ...row, text: t`“${opTextInQuotes(request.op)}”: ${row.text}` } : row,
     );
   }
-  const major = all.filter(({ matters }) => matters);
+  // A late answer says nothing about a fault or repair, so it doesn't take the place of a line that does.
+  const isOwnNews = ({ last, matters }: StoryLine): boolean =>
+    hasOnlyRequests(episode) || last.kind !== 'answered' || !matters;
+  const hasMajorNews = all.some((line) => line.matters && isOwnNews(line));
   // In brief, a plain answer is a remark on its request.
-  const minor = all.filter(({ last }) => last.kind !== 'answered');
-  const lines = detail !== 'brief' ? all : major.length > 0 ? major : minor.slice(-1);
-  if (lines.length > 0 || !standing) return rowsOf(lines);
+  const minor = hasMajorNews ? undefined : all.findLast(({ last }) => last.kind !== 'answered');
+  const lines = detail === 'brief' ? all.filter((line) => line.matters || line === minor) : all;
+  if (lines.some(isOwnNews) || !standing) return rowsOf(lines);
   const text = request?.done.commit ? committedText(request) : standingText(standing);
   const ref = request?.done.commit ?? actions.at(-1)?.ref;
-  return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }];
+  return [{ key: `${step} standing`, kind: 'line', text, step: ref?.step ?? step }, ...rowsOf(lines)];
 }
 
 /**

@@ -23,6 +23,8 @@ export interface StoryLine {
 
 /** More lines of one kind become one, which counts them. */
 const MAX_LINES_PER_KIND = 3;
+/** The limit for answers if one is late, because no remark has its result. */
+const MAX_LATE_ANSWER_LINES = 8;
 
 export function storyLines(
   episode: Pick<Episode, 'outcomes' | 'tallies'>,
@@ -35,8 +37,10 @@ export function storyLines(
   const keysOfKind = new Map<string, Set<string | undefined>>();
   for (const [i, { kind }] of outcomes.entries())
     keysOfKind.set(kind, (keysOfKind.get(kind) ?? new Set()).add(keys[i]));
+  const hasLateAnswer = outcomes.some((outcome) => outcome.kind === 'answered' && isLateAnswer(outcome));
   for (const [i, outcome] of outcomes.entries()) {
-    const isCounted = outcome.kind in episode.tallies || (keysOfKind.get(outcome.kind)?.size ?? 0) > MAX_LINES_PER_KIND;
+    const limit = hasLateAnswer && outcome.kind === 'answered' ? MAX_LATE_ANSWER_LINES : MAX_LINES_PER_KIND;
+    const isCounted = outcome.kind in episode.tallies || (keysOfKind.get(outcome.kind)?.size ?? 0) > limit;
     const key = (!isCounted && keys[i]) || outcome.kind;
     lines.set(key, [...(lines.get(key) ?? []), outcome]);
   }

@@ -92,13 +92,13 @@ it('points below from a partly answered group, and from no request that was answ
     ]
   `);
   expect(
-    ofClients(told('@200 call c1 get x\n@400 repeat 7 { call c1 put x 1 }\n@460 crash n2')),
+    ofClients(told('@200 call c1 get x\n@400 repeat 12 { call c1 put x 1 }\n@460 crash n2')),
   ).toMatchInlineSnapshot(`
     [
       "c1 sent “get x”. [x doesn’t exist]",
-      "c1 sent 7 writes. [answered below]",
+      "c1 sent 12 writes. [answered below]",
       "The scenario crashed n2.",
-      "- c1 got 6 answers to earlier requests.",
+      "- c1 got 11 answers to earlier requests.",
     ]
   `);
 });
@@ -115,4 +115,15 @@ it('shows a late answer under random faults that are folded into one line', () =
       "- c1 got its answer to “put x 1”: ok.",
     ]
   `);
+});
+
+it('still says what a fault has left, above a late answer', () => {
+  expect(
+    told('@300 call c1 put x 1 to n1; call c1 get x; call c1 put y 2\n@360 crash n2\n@900 crash n3').slice(1, -2),
+  ).toEqual([
+    'The scenario crashed n2.',
+    '- n1 kept a majority: 4 of 5 voters.',
+    '- c1 got its answer to “get x”: x is 1.',
+    '- c1 got its answer to “put y 2”: ok.',
+  ]);
 });
