@@ -9,6 +9,7 @@ import { offline } from './scripts/build/offline.ts';
 import { oneFile } from './scripts/build/oneFile.ts';
 import { CHUNK_GROUPS } from './scripts/build/parts.ts';
 import { site } from './scripts/build/site.ts';
+import { thirdPartyNotices } from './scripts/build/thirdPartyNotices.ts';
 import { workerEntry } from './scripts/build/workerEntry.ts';
 import { LONG_TAG } from './scripts/suites.ts';
 
@@ -31,6 +32,7 @@ const ISOLATED_TESTS = [
 const workerFlags = process.env.WORKER_NODE_FLAGS?.split(' ') ?? [];
 
 const visit = firstVisit();
+const notices = thirdPartyNotices();
 
 export default defineConfig({
   // Relative addresses: the build works from any sub-path.
@@ -41,13 +43,14 @@ export default defineConfig({
     firstScenario(),
     contentSecurityPolicy(),
     visit.page,
+    notices.page,
     offline(),
     oneFile(),
     site(process.env.SITE_URL),
   ],
   worker: {
     format: 'es',
-    plugins: () => [workerEntry(), visit.worker],
+    plugins: () => [workerEntry(), visit.worker, notices.worker],
     // What a thread begins with is one file beside its entry, also where code that is loaded later shares some of it.
     rolldownOptions: {
       output: {

@@ -3,7 +3,7 @@
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildTools } from './bundle.mjs';
-import { collectPackages, noticesFor } from './packNotices.mjs';
+import { collectPackages, noticesFor } from './notices.mjs';
 import { main, prepare, ROOT } from './setup.mjs';
 import { recordBuild, sourceStamp } from './sourceStamp.mjs';
 

@@ -4,6 +4,7 @@ import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileS
 import { dirname, join } from 'node:path';
 
 const SOURCES = [
+  'LICENSE',
   'bin',
   'index.html',
   'package.json',

@@ -115,9 +115,11 @@ function checkTools(): void {
 test('the archive of npm pack has every tool, and opens files and links in its page', async ({ playground, page }) => {
   must(copyRepository(), 'npm', 'pack', '--pack-destination', scratch);
   install(join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? ''));
-  const notices = readFileSync(join(folder, 'node_modules/raft-playground/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
-  for (const name of ['react ', '@fontsource-variable/inter ', 'quickjs-emscripten-core '])
-    expect(notices).toContain(name);
+  for (const dist of ['dist', 'dist/page']) {
+    const notices = readFileSync(join(folder, 'node_modules/raft-playground', dist, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
+    for (const name of ['react ', '@fontsource-variable/inter ', 'quickjs-emscripten-core '])
+      expect(notices).toContain(name);
+  }
   expect(readdirSync(join(folder, 'node_modules/raft-playground/dist/page/en'))).toContain('a.html');
   writeFileSync(join(folder, 'good.raft'), 'raft 1\nnodes 7\nawait leader\n');
   checkTools();

@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, type Plugin, type Rolldown } from 'vite';
+import { NOTICES_FILE } from '../../src/links/noticesFile.ts';
 import { startFailureHtml } from '../../src/site/startFailure.ts';
 import { firstScenario } from './firstScenario.ts';
 import { startFailureScript } from './firstVisit.ts';
@@ -27,12 +28,14 @@ export function oneFile(): Plugin {
       outDir = resolve(root, config.build.outDir);
     },
     async closeBundle(error) {
-      if (!error) writeFileSync(join(outDir, 'offline.html'), await buildFile(root));
+      if (error) return;
+      const notices = readFileSync(join(outDir, NOTICES_FILE), 'utf8');
+      writeFileSync(join(outDir, 'offline.html'), await buildFile(root, notices));
     },
   };
 }
 
-async function buildFile(root: string): Promise<string> {
+async function buildFile(root: string, notices: string): Promise<string> {
   const output = { codeSplitting: false };
   const built = (await build({
     root,
@@ -78,6 +81,7 @@ async function buildFile(root: string): Promise<string> {
 <body>
 <div id="root"></div>
 ${startFailureHtml()}
+<script type="text/plain" id="${NOTICES_FILE}">${inScript(notices)}</script>
 ${scripts.map((text, i) => `<script${i === 2 ? ' type="module"' : ''}>${text}</script>`).join('\n')}
 </body>
 </html>

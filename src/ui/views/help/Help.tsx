@@ -13,6 +13,7 @@ import { openDialog, writeScript } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { RAFT_IN_FIVE_LINES } from './legendData.ts';
+import { noticesUrl } from './noticesUrl.ts';
 import { SymbolLegend } from './SymbolLegend.tsx';
 import './help.css';
 
@@ -86,7 +87,11 @@ export default function Help() {
           ))}
         </div>
       </div>
-      <p className="help-version">{t`Raft Playground, version ${version}`}</p>
+      <p className="help-version">
+        {t`Raft Playground, version ${version}`}
+        {' · '}
+        <a className="text-button" href={noticesUrl()} target="_blank" rel="noreferrer">{t`Licences`}</a>
+      </p>
     </Dialog>
   );
 }
