@@ -125,11 +125,8 @@ function randomRow(series: readonly [Pick<Episode, 'step' | 'actions'>, ...Pick<
 
 /** Returns all that a shrunk series tells: the answers that earlier requests refer to. */
 function lateAnswerRows(series: Series, world: World): StoryRow[] {
-  return series
-    .filter(({ outcomes }) => outcomes.some(isLateAnswer))
-    .flatMap((episode) =>
-      outcomeRows({ ...episode, standing: null, outcomes: episode.outcomes.filter(isLateAnswer) }, world, 'brief'),
-    );
+  const outcomes = series.flatMap((episode) => episode.outcomes.filter(isLateAnswer));
+  return outcomes.length > 0 ? outcomeRows({ ...series[0], standing: null, outcomes }, world, 'brief') : [];
 }
 
 /**

@@ -45,9 +45,17 @@ export function storyLines(
     lines.set(key, [...(lines.get(key) ?? []), outcome]);
   }
   return [...(lines as Map<string, [Outcome, ...Outcome[]]>)]
-    .map(([key, own]) => ({ line: lineOf(key, own, episode, setup.shards > 0), place: placeOf(own[0], episode) }))
+    .map(([key, own]) => ({
+      line: lineOf(key, own, episode, setup.shards > 0),
+      place: placeOf(anchorOf(own), episode),
+    }))
     .sort((a, b) => a.place - b.place)
     .map(({ line }) => line);
+}
+
+/** Returns the outcome at which a line stands. A count of late answers stands below all that they may have needed. */
+function anchorOf(own: readonly [Outcome, ...Outcome[]]): Outcome {
+  return own.findLast((outcome) => outcome.kind === 'answered' && isLateAnswer(outcome)) ?? own[0];
 }
 
 /** Whether an outcome gets a line. Later outcomes can make it needless. */

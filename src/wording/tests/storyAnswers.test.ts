@@ -127,3 +127,13 @@ it('still says what a fault has left, above a late answer', () => {
     '- c1 got its answer to “put y 2”: ok.',
   ]);
 });
+
+it('counts many late answers in one line, below the election that they needed', () => {
+  const writes = '@300 repeat 14 { call c1 put x 1 }';
+  const rows = told(`${writes}\n@345 crash n1\n@9000 pause c2`, 9000);
+  expect(rows.filter((row) => row.startsWith('- c1'))).toEqual([
+    expect.stringMatching(/again/),
+    expect.stringMatching(/got \d+ answers/),
+  ]);
+  expect(told(`${writes}\nnemesis crash restart every 60..70 until 1500\n@2900 crash n2`).length).toBeLessThan(12);
+});
