@@ -3,7 +3,7 @@
 import { groupBy } from '../../model/base/groupBy.ts';
 import type { Term } from '../../model/base/ids.ts';
 import type { MemberId } from './report.ts';
-import { type ElectionSpan, type ElectionWinner, firstEventOfKind } from './spans.ts';
+import { type ElectionSpan, type ElectionWinner, firstEventOfKind, msBetween } from './spans.ts';
 
 export interface MergedElection {
   readonly era: number;
@@ -64,11 +64,18 @@ function firstIndex<T>(items: readonly T[], holds: (item: T) => boolean): number
   return low;
 }
 
+/** Returns the span of the member that knew the winner first. One that was away learns of it long after the election. */
+function firstToEnd(spans: readonly ElectionSpan[]): ElectionSpan {
+  return spans.reduce((first, span) =>
+    (msBetween(first.outcome?.event, span.outcome?.event) ?? 0) < 0 ? span : first,
+  );
+}
+
 /** Returns an election for each term with a known leader, with the log spans that lead directly to it. */
 function wonElections(spans: readonly ElectionSpan[]): MergedElection[] {
   const known = spans.filter(({ outcome }) => outcome?.term != null);
   const won = [...groupBy(known, ({ era, outcome }) => `${era} ${outcome?.term} ${outcome?.leader}`).values()]
-    .map((all) => ({ all, best: all.find(isWinner) ?? (all[0] as ElectionSpan) }))
+    .map((all) => ({ all, best: all.find(isWinner) ?? firstToEnd(all) }))
     .sort((a, b) => a.best.era - b.best.era || (a.best.outcome?.term ?? 0) - (b.best.outcome?.term ?? 0));
   return won.map(({ all, best }, i): MergedElection => {
     const { era, outcome } = best;

@@ -1,5 +1,5 @@
 // Notices that somebody has merged several servers' logs without prefixes. Many lines don't name their writer.
-import type { LogEvent, LogEventKind } from './logEvent.ts';
+import { type LogEvent, type LogEventKind, linkErrorIn } from './logEvent.ts';
 import type { LogSystem, MemberId } from './report.ts';
 import { msBetween } from './spans.ts';
 
@@ -27,12 +27,12 @@ const LINK_KINDS: readonly LogEventKind[] = ['connected', 'disconnected', 'probe
 
 /**
  * Whether a line is about a link to the writer. A server of hashicorp/raft does call its own address if an old id has
- * that too. Such a call gets a connection, so only a failure to dial counts, and only if the log shows no second id.
+ * that too. It listens there, so only a refused connection counts, and only if the log shows no second id.
  */
 function callsItself(system: LogSystem, lines: readonly LogEvent[], writer: MemberId): boolean {
   const calls = lines.filter(({ kind, peer }) => peer === writer && LINK_KINDS.includes(kind));
   if (system === 'etcd') return calls.length > 0;
-  if (!calls.some(({ failure }) => failure === 'refused')) return false;
+  if (!calls.some(({ text }) => linkErrorIn(text) === 'refused')) return false;
   const own = lines.flatMap(({ names = [] }) => names).filter(([address]) => address === writer);
   return new Set(own.map(([, id]) => id)).size <= 1;
 }

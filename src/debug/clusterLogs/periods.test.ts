@@ -37,6 +37,22 @@ describe('a leader of etcd that is elected again', () => {
     expect(elections.at(-1)?.evidence.map(({ line }) => line)).toEqual([2]);
   });
 
+  it('leads from when the first follower knew it, in either order of the files', () => {
+    const id = 'c'.repeat(16);
+    const voter = [
+      etcd(1, `raft.node: ${id} elected leader ${A} at term 2`),
+      etcd(5, `raft.node: ${id} lost leader ${A} at term 3`),
+      etcd(6, `raft.node: ${id} elected leader ${A} at term 3`),
+    ];
+    for (const files of [
+      [hears('MsgApp'), voter],
+      [voter, hears('MsgApp')],
+    ]) {
+      expect(periods(...files)).toEqual(['2: 4 s', 'none: 1 s', '3: 10 s']);
+      expect(report(...files).status.isSinceExact).toBe(true);
+    }
+  });
+
   it.each(['MsgVote', 'MsgAppResp', 'MsgHeartbeatResp', 'MsgPreVoteResp'])('isn’t known by a %s', (type) => {
     expect(report(hears(type)).status.leader).toBeNull();
   });
@@ -57,11 +73,10 @@ it.each(Object.keys(ACTUAL_ELECTIONS))('one log of %s has no outage where all th
 const stands = (s: number, term: number) =>
   hashicorp(s, `entering candidate state: node="Node at a:1 [Candidate]" term=${term}`);
 
-it('ends an outage of hashicorp/raft at the last try, if a leader’s entries arrive later', () => {
+it('ends an outage of hashicorp/raft at the last try, if the member then stays a follower', () => {
   const log = (...between: string[]) => [
     hashicorp(0, 'heartbeat timeout reached, starting election: last-leader=b:1'),
     stands(1, 3),
-    hashicorp(2, 'entering follower state: follower="Node at a:1 [Follower]" leader='),
     ...between,
     hashicorp(40, 'initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:a:1}]"'),
     hashicorp(41, 'heartbeat timeout reached, starting election: last-leader='),
@@ -69,7 +84,7 @@ it('ends an outage of hashicorp/raft at the last try, if a leader’s entries ar
     hashicorp(42, 'entering leader state: leader="Node at a:1 [Leader]"'),
   ];
   expect(periods(log())).toEqual(['none: 42 s']);
-  expect(periods(log(hashicorp(3, 'failed to get previous log: previous-index=9')))).toEqual([
+  expect(periods(log(hashicorp(2, 'entering follower state: follower="Node at a:1 [Follower]" leader=')))).toEqual([
     'none: 1 s',
     'unknown: 39 s',
     'none: 2 s',
@@ -91,7 +106,7 @@ describe('a member’s link to itself', () => {
     ],
     ['shows mixed lines of hashicorp/raft', [starts, stands(1, 3), fails('a', REFUSED)], MIXED],
     ['may be one to its old id', [starts, stands(1, 3), fails('old', REFUSED)], []],
-    ['may be its own, if it was connected', [stands(1, 3), fails('old', 'EOF')], []],
+    ['may be its own, unless it was refused', [stands(1, 3), fails('old', 'dial tcp a:1: i/o timeout')], []],
   ])('%s, and is never reported', (_, lines, remarks) => {
     expect(report(lines)).toMatchObject({ remarks, status: { links: [] } });
   });

@@ -2,9 +2,8 @@
 
 import { groupBy } from '../../model/base/groupBy.ts';
 import type { MergedElection } from './elections.ts';
-import type { LogEvent } from './logEvent.ts';
 import type { MemberView } from './memberView.ts';
-import type { ClusterStatus, LeaderPeriod, LogSystem, LogTime, MemberId } from './report.ts';
+import type { ClusterStatus, LeaderPeriod, LogSystem, LogTime } from './report.ts';
 import { type ElectionSpan, firstEventOfKind } from './spans.ts';
 
 type Change = Pick<LeaderPeriod, 'leadership' | 'leader' | 'term'> & { readonly from: LogTime | null | undefined };
@@ -14,9 +13,6 @@ const NOBODY = { leader: null, term: null } as const;
 
 const inOrder = (times: readonly (LogTime | null | undefined)[]): LogTime[] =>
   times.flatMap((time) => time ?? []).sort((a, b) => a.ms - b.ms);
-
-/** For each member, the times at which it logged that it had a leader, without naming it. */
-type Sightings = ReadonlyMap<MemberId, readonly LogTime[]>;
 
 const startTime = ({ during }: ElectionSpan): LogTime | null | undefined => during.find(({ time }) => time)?.time;
 
@@ -34,26 +30,25 @@ function winnerMissed(system: LogSystem, spans: readonly ElectionSpan[]): Change
   return { from, leadership: 'unknown', ...NOBODY };
 }
 
-/** Returns those of one member's spans after which it heard from a leader, before its last span began. */
-function spansBeforeLastLeader(own: readonly ElectionSpan[], sightings: readonly LogTime[]): ElectionSpan[] {
-  const starts = own.map((span) => startTime(span)?.ms ?? Number.NaN);
+/** Returns those of one member's spans after which it may have had a leader, before its last span began. */
+function spansBeforeLastLeader(own: readonly ElectionSpan[]): ElectionSpan[] {
   const last = own.findLastIndex(({ standsAtOnce, during: [first] }, i) => {
-    if (i === 0 || standsAtOnce || (first?.kind === 'times-out' && first.peer)) return true;
-    return sightings.some(({ ms }) => ms > (starts[i - 1] ?? ms) && ms < (starts[i] ?? ms));
+    const before = own[i - 1];
+    // Only a leader asks a member to stand at once, and a timeout names the leader that was last heard.
+    if (!before || standsAtOnce || (first?.kind === 'times-out' && first.peer)) return true;
+    return firstEventOfKind(before.during.toReversed(), 'stands', 'steps-down')?.kind === 'steps-down';
   });
   return own.slice(0, last);
 }
 
-function changesIn(system: LogSystem, election: MergedElection, sightings: Sightings): Change[] {
+function changesIn(system: LogSystem, election: MergedElection): Change[] {
   const { spans, leader, previous, term, outcome } = election;
   // Another member may have been cut off long before the leader was lost.
   const main = spans.filter(({ member }) => member === leader || member === previous);
   const witnesses = (main.length > 0 ? main : spans).toSorted(
     (a, b) => (startTime(a)?.ms ?? 0) - (startTime(b)?.ms ?? 0),
   );
-  const earlier = [...groupBy(witnesses, ({ member }) => member)].flatMap(([member, own]) =>
-    spansBeforeLastLeader(own, sightings.get(member) ?? []),
-  );
+  const earlier = [...groupBy(witnesses, ({ member }) => member).values()].flatMap(spansBeforeLastLeader);
   const ended = new Set(earlier);
   const isCurrent = (span: ElectionSpan): boolean => !ended.has(span);
   return [
@@ -65,9 +60,6 @@ function changesIn(system: LogSystem, election: MergedElection, sightings: Sight
   ];
 }
 
-const sightingTimes = (events: readonly LogEvent[]): LogTime[] =>
-  inOrder(events.filter(({ kind }) => kind === 'has-leader').map(({ time }) => time));
-
 export function leaderPeriods(
   system: LogSystem,
   elections: readonly MergedElection[],
@@ -78,14 +70,13 @@ export function leaderPeriods(
     events.find(({ time }) => time)?.time,
     events.findLast(({ time }) => time)?.time,
   ]);
-  const sightings = new Map(views.map(({ member, events }) => [member, sightingTimes(events)]));
   const [start, end] = [inOrder(times)[0], inOrder(times).at(-1)];
   if (!start || !end) return [];
   const { since, ...last } = state;
   const lastFrom = since ?? (state.leadership === 'unknown' ? end : start);
   const changes: Change[] = [
     { from: start, leadership: 'unknown', ...NOBODY },
-    ...elections.flatMap((election) => changesIn(system, election, sightings)),
+    ...elections.flatMap((election) => changesIn(system, election)),
   ];
   const periods: LeaderPeriod[] = [];
   let to = end;

@@ -59,7 +59,10 @@ function leaderWitness(
       return leader === (won?.leader ?? leader) ? !hasEnded : term === null && isAfter(first, won?.outcome?.event);
     })
     .sort(
-      (a, b) => Number(b.role === 'leader') - Number(a.role === 'leader') || Number(!!b.leader) - Number(!!a.leader),
+      (a, b) =>
+        Number(b.role === 'leader') - Number(a.role === 'leader') ||
+        Number(!!b.leader) - Number(!!a.leader) ||
+        Number(b.isFirstExact) - Number(a.isFirstExact),
     )
     .find((view) =>
       // The log of a member that was killed just ends, so it has to go on while the others look for a leader.
