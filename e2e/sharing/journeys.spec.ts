@@ -1,5 +1,6 @@
 // A user's run survives every way of leaving it. `JOURNEY_SEEDS=1..40 npx playwright test journeys` tries more ways.
 import { rand } from '../../src/engine/base/rand.ts';
+import { expectStop, FIRST_STOPS, firstLessonAt } from '../support/firstLesson.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env.JOURNEY_SEEDS ?? '1..4').split('..').map(Number);
@@ -164,7 +165,7 @@ test('a rewound run keeps its later actions, through a reload and another area',
 });
 
 test('a run that a lesson replaces is kept, and one that is only left isn’t', async ({ playground, page }) => {
-  await playground.open('#v=1&p=crash-the-leader&stop=24');
+  await playground.open(firstLessonAt(FIRST_STOPS.length));
   await playground.area('Play');
   await playground.command('call c1 put x early');
   await playground.area('Learn');
@@ -172,10 +173,9 @@ test('a run that a lesson replaces is kept, and one that is only left isn’t', 
   await expect(playground.story).toContainText('put x early');
   await playground.command('crash n2');
   await page.goBack();
-  await page
-    .locator('.learn')
-    .getByRole('button', { name: /^(Continue|Finish|Next)/ })
-    .click();
+  // The lesson passes its earlier stops first, and a press at one of those wouldn't end it.
+  await expectStop(page, FIRST_STOPS.length);
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await page.getByRole('button', { name: 'Go on in Play' }).click();
   await expect(page.getByText('Your earlier run is kept')).toBeVisible();
   await playground.menu('Save or load your work');
@@ -188,16 +188,16 @@ test('a run that a lesson replaces is kept, and one that is only left isn’t', 
 test('the next visit opens at the reader’s stop, after a look at Play', async ({ playground, page, context }) => {
   await playground.open('');
   await playground.node('n1').click();
-  const stop = (number: number) => `.lesson-dots li:nth-child(${number}) [aria-current]`;
-  await expect(page.locator(stop(2))).toBeAttached();
+  await expectStop(page, 2);
   await playground.area('Play');
   await expect(playground.scenarioButton).toContainText('Your cluster');
   await page.goBack();
+  await expectStop(page, 2);
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect.poll(() => page.evaluate(() => Object.values(localStorage).join())).toContain('"stop":3');
   const next = await context.newPage();
   await next.goto('./');
-  await expect(next.locator(stop(3))).toBeAttached();
+  await expectStop(next, 3);
   await next.close();
 });
 
