@@ -1,6 +1,7 @@
 // Small windows: a phone upright and on its side, a low window on a desk, a page enlarged twice; and fingers on it.
 import type { Locator, Page } from '@playwright/test';
 import { ELECTED, momentAfter } from '../support/engine.ts';
+import { expectStop } from '../support/firstLesson.ts';
 import { EVENTFUL, expect, test } from '../support/fixtures.ts';
 import { expectCleanLayout, findCrossedTexts } from '../support/looks.ts';
 import { SCREENS } from '../support/screens.ts';
@@ -357,6 +358,7 @@ test('what has just come is scrolled into sight', { tag: '@phone-only' }, async 
   await page.setViewportSize(ON_ITS_SIDE);
   await playground.open('#v=1&p=two-sides');
   await page.getByRole('button', { name: /^Step 8 of/ }).tap();
+  await expectStop(page, 8);
   await page.getByRole('button', { name: 'Show the answer' }).tap();
   await expect(page.locator('.lesson-because')).toBeInViewport({ ratio: 1 });
 });
@@ -378,6 +380,7 @@ test('the button that repairs the network covers no server', { tag: '@phone-only
   const { page } = playground;
   await playground.open('#v=1&p=two-sides');
   await page.getByRole('button', { name: /^Step 6 of/ }).tap();
+  await expectStop(page, 6);
   const repair = page.getByRole('button', { name: 'Repair the network' });
   for (const size of [SCREENS.phone, ON_ITS_SIDE]) {
     await page.setViewportSize(size);

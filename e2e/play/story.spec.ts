@@ -30,6 +30,7 @@ test('Write, Split, Write, Write and Heal are all in sight on a laptop', async (
   const { story } = playground;
   await playground.open('');
   await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('until now >= 600');
   await playground.pastTick(600);
   for (const tool of ['Write', 'Split', 'Write', 'Write', 'Heal']) {

@@ -167,6 +167,7 @@ test('a rewound run keeps its later actions, through a reload and another area',
 test('a run that a lesson replaces is kept, and one that is only left isn’t', async ({ playground, page }) => {
   await playground.open(firstLessonAt(FIRST_STOPS.length));
   await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('call c1 put x early');
   await playground.area('Learn');
   await playground.area('Play');
@@ -269,6 +270,7 @@ test('going to the address of a playing run keeps the run, but a new tab starts 
 }) => {
   await playground.open('');
   await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('crash n2');
   await playground.play();
   await expect(page).not.toHaveURL(/#/);
@@ -287,6 +289,7 @@ test('going to the address of a playing run keeps the run, but a new tab starts 
 test('going to the address of a paused run leaves it the user’s own', async ({ playground, page }) => {
   await playground.open('');
   await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('crash n2');
   await expect(playground.story).toContainText('You crashed');
   await playground.standsStill();

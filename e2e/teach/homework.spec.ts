@@ -52,6 +52,7 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
   const { page } = playground;
   const text = 'raft 1\nnodes 3  clerks 0\nby hand\n@0 timeout n1\n@100 partition n1 | rest\n@200 note n1 is lost.';
   await playground.open(momentUntil(text, 't > 200ms').link);
+  const step = await playground.step();
   await page.keyboard.press('ControlOrMeta+Shift+L');
   await page.getByRole('radio', { name: 'Ask what happens next' }).check();
   await page.getByLabel('Your question').fill('Can the other two elect a leader?');
@@ -85,6 +86,7 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
 
   await test.step('after a reload, the form is back, and gives the same link', async () => {
     await page.reload();
+    await playground.atStep(step);
     await button(page, 'Share this moment').click();
     await page.getByRole('radio', { name: 'Ask what happens next' }).check();
     await expect(page.getByLabel('Your question')).toHaveValue('Can the other two elect a leader?');
@@ -92,6 +94,8 @@ test('a run becomes a question, which is answered on a phone and gets its mark',
     await page.getByText('open it as a lesson').click();
     await expect(page.getByText('It runs to its end')).toBeVisible();
     await playground.area('Play');
+    await expect(playground.story).toContainText('The sender cut');
+    await playground.atStep(step);
     await button(page, 'Share this moment').click();
     await page.getByRole('radio', { name: 'Ask what happens next' }).check();
     await expect(button(page, 'Copy link')).toHaveAttribute('value', link);
