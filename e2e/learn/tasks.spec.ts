@@ -20,10 +20,14 @@ for (let seed = FIRST; seed <= LAST; seed++) {
     const label = page.locator('.lesson-kind');
     const dawdle = () => playground.frames(1 + below(30));
     const press = (target: Locator) => target.click({ clickCount: 1 + below(2), force: true });
+    const seenStops = () => page.locator('.lesson-dots .seen').count();
     async function reload() {
+      const seen = await seenStops();
       await page.reload();
       await page.locator('#poster').waitFor({ state: 'detached' });
       await expect(forward).toBeVisible();
+      // The lesson passes its earlier stops first, and a press at one of those would be lost.
+      await expect.poll(seenStops).toBeGreaterThanOrEqual(seen);
       await playground.frames(30);
     }
     /** Reloads or pauses now and then. Returns once the picture stands still. */
@@ -39,7 +43,7 @@ for (let seed = FIRST; seed <= LAST; seed++) {
     }
     /** Presses Continue if an interruption has left the lesson on its way. */
     async function arriveAt(stop: number) {
-      if ((await page.locator('.lesson-dots .seen').count()) < stop) {
+      if ((await seenStops()) < stop) {
         await expect(forward).toHaveText('Continue');
         await press(forward);
       }
