@@ -6,13 +6,13 @@ import { runTrial } from '../../src/engine/trials/trial.ts';
 import { decodeLink, encodeLink, type Link, scenarioOfLink } from '../../src/links/link.ts';
 import { ENGINE_VERSION } from '../../src/model/base/version.ts';
 import { type JobData, NO_JOB_DATA } from '../../src/model/jobs/mapreduce.ts';
-import type { Scenario } from '../../src/model/scenario/scenario.ts';
+import type { Cursor, Scenario } from '../../src/model/scenario/scenario.ts';
 import type { MilestoneKind } from '../../src/model/timeline.ts';
 import { parseTrigger } from '../../src/scenario/triggers.ts';
 import type { EngineReply, EngineRequest, FrameReply } from '../../src/wire/protocol.ts';
 import { createRunHandler } from '../../src/worker/run.ts';
 
-export type LoadRequest = Extract<EngineRequest, { readonly type: 'load' }>;
+export type LoadRequest = Extract<EngineRequest, { readonly type: 'load' }> & { readonly cursor: Cursor | 'opening' };
 
 /** A moment of a run as the engine in Node has it. */
 export interface Moment {

@@ -55,7 +55,6 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'ui/lessons/lesson.ts',
     'ui/lessons/oneClick.ts',
     'ui/lessons/rewind.ts',
-    'ui/lessons/runToStop.ts',
     'ui/store/saved/preferences.ts',
     'ui/store/problem.ts',
     'ui/widgets/story/Notes.tsx',

@@ -34,6 +34,12 @@ export type MilestoneKind =
   | 'failure'
   | 'end';
 
+/** The kinds of milestones at which a lesson shows a text. */
+export const LESSON_STOP_KINDS: readonly MilestoneKind[] = ['stop', 'question', 'goal'];
+
+/** How far ahead a jump or a search for a breakpoint simulates, in virtual time. */
+export const SEARCH_HORIZON_MS = 60_000;
+
 /**
  * A notable moment on the timeline. `text` is a text from the scenario, or the id of a broken rule. `command` or `event` gives
  * details where needed. `by` says who caused the moment.

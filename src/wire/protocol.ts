@@ -42,10 +42,19 @@ import type { MessageEnd, MessageEndRequest } from './messageEnd.ts';
 import type { RunSegment, SegmentRequest } from './segment.ts';
 import type { WhyReply, WhyRequest } from './why.ts';
 
+/** Where a run is first shown. `opening` is step 0, or the scenario's drawn logs. A lesson's stops count from 1. */
+export type LoadCursor = Cursor | 'opening' | { readonly stop: number };
+
 /** The requests that the page sends to the engine's thread. */
 export type EngineRequest =
   /** Starts a new run and discards the previous one. `data` has the inputs of the scenario's MapReduce job. */
-  | { readonly type: 'load'; readonly scenario: Scenario; readonly cursor: Cursor | 'opening'; readonly data?: JobData }
+  | {
+      readonly type: 'load';
+      readonly scenario: Scenario;
+      readonly cursor: LoadCursor;
+      readonly data?: JobData;
+      readonly budgetMs?: number;
+    }
   /** A request about a recording or a cluster's logs. Only the code of the Debug area looks inside. */
   | { readonly type: 'debug'; readonly request: object }
   /** Moves the cursor, and simulates new steps if needed. Works for about `budgetMs` at most (see `reached`). */
@@ -58,6 +67,8 @@ export type EngineRequest =
       /** A seek forward to a time also stops at the first step that hits one of these. */
       readonly triggers?: readonly Trigger[];
     }
+  /** Like `seek`, but to a lesson's stop. It solves the goals on the way. `goesOn` continues an interrupted request. */
+  | { readonly type: 'seekStop'; readonly stop: number; readonly budgetMs: number; readonly goesOn: boolean }
   /**
    * Performs a user command at the cursor, at the shown time `tick`. In the past, this forks a branch. Fails if the command isn't
    * possible here.

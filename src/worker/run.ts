@@ -11,6 +11,7 @@ import { jumpToNextMilestone, jumpToPreviousMilestone } from '../engine/timeline
 import { nextClusterEvent, replayLastStep } from '../engine/timeline/neighbours.ts';
 import { placeNotes } from '../engine/timeline/notes.ts';
 import { restoreBranches } from '../engine/timeline/restoreBranches.ts';
+import { runToStop, seekStop } from '../engine/timeline/seekStop.ts';
 import { segmentAfter } from '../engine/timeline/segment.ts';
 import { MARKING_STEPPER, type Stepper, simulatedSource } from '../engine/timeline/source.ts';
 import {
@@ -41,7 +42,7 @@ import type { RunStory } from '../model/story.ts';
 import { type Milestone, milestoneBetween } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
-import type { EngineReply, EngineRequest, FrameReply } from '../wire/protocol.ts';
+import type { EngineReply, EngineRequest, FrameReply, LoadCursor } from '../wire/protocol.ts';
 
 /** The requests that tools.ts handles. Most visits need none of them, so that file is loaded on first use. */
 const TOOL_REQUESTS = [
@@ -135,8 +136,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
   function carryOut(request: RunRequest): EngineReply {
     if (request.type === 'load') {
       const fresh = createTimeline(simulatedSource(request.scenario, stepper, request.data));
-      if (request.cursor === 'opening') seekOpening(fresh);
-      const reached = request.cursor === 'opening' || seek(fresh, request.cursor, budget(DEFAULT_BUDGET_MS));
+      const reached = seekFirst(fresh, request.cursor, budget(request.budgetMs ?? DEFAULT_BUDGET_MS));
       recording = null;
       return show(fresh, reached);
     }
@@ -167,6 +167,10 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
         if (typeof search === 'number' && timeline.place.world.step === to)
           return { ...frame(timeline, false, true), hit: search };
         return frame(timeline, reached && !stop, near && (reached || Boolean(stop)));
+      }
+      case 'seekStop': {
+        const reached = (request.goesOn ? runToStop : seekStop)(timeline, request.stop, budget(request.budgetMs));
+        return frame(timeline, reached, reached);
       }
       case 'perform': {
         const refusal = performUserCommand(timeline, request.command, request.tick);
@@ -299,6 +303,13 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       return show(continuation ?? opened, true);
     },
   };
+}
+
+/** Moves a new timeline's cursor to where the run is first shown. Returns false if `more` has interrupted that. */
+function seekFirst(timeline: Timeline, cursor: LoadCursor, more: () => boolean): boolean {
+  if (cursor !== 'opening' && !('stop' in cursor)) return seek(timeline, cursor, more);
+  seekOpening(timeline);
+  return cursor === 'opening' || runToStop(timeline, cursor.stop, more);
 }
 
 /** Explains a search that has ended in `world`. For a single condition, it says what was found instead. */

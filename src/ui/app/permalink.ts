@@ -31,7 +31,6 @@ import { goneStopTexts, linkMismatchText, linkProblemText, reloadAdvice } from '
 import { sentences } from '../../wording/text/richText.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
 import { isLiveGoal } from '../lessons/oneClick.ts';
-import { runToLessonStop } from '../lessons/runToStop.ts';
 import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
@@ -204,18 +203,21 @@ export async function openLink(
     preset: link.preset ?? preset,
     keepsUrl: true,
     ...(visit?.texts && { texts: unpackTexts(visit.texts, read.scenario) }),
-    ...(link.cursor ? { cursor: { step } } : {}),
+    cursor: link.cursor ? { step } : { stop: link.stop ?? 0 },
   });
-  if (link.stop !== undefined) await runToLessonStop(session, link.stop);
   const { store } = session;
+  const isOpen = (): boolean => store.getState().scenario.script === read.scenario.script;
+  // A typed link can have both. Its stops then count from its moment.
+  if (link.cursor && link.stop && isOpen() && !session.isLoading() && countStops(read.scenario.script) > 0)
+    await session.seekStop((store.getState().world?.director.stop?.number ?? 0) + link.stop);
   // Rebuild the branches immediately, before the user can change the run.
   const branches = visit?.futures;
-  if (branches && store.getState().scenario.script === read.scenario.script) await session.regrow(branches);
+  if (branches && isOpen() && !session.isLoading()) await session.regrow(branches);
   const shown = store.getState();
   if (shown.world === null || shown.fault) {
     return { message: () => t`The engine couldn’t load its scenario. Reload the page to try again.`, text: null };
   }
-  if (shown.scenario.script !== read.scenario.script) return null; // the user has opened something else
+  if (!isOpen()) return null; // the user has opened something else
   showView(store, { ...link, preset: shown.preset });
   store.setState((state) => ({ shared: isOwn ? (visit?.shared ?? null) : sharedMoment(state) }));
   if (!visit && selectShared(store.getState())) showSharedViewOnPhone(store);

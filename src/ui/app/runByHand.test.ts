@@ -5,7 +5,6 @@ import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { flattenRun } from '../../engine/trials/flattenRun.ts';
 import { print } from '../../scenario/print.ts';
 import { ownRunOf } from '../lessons/ownRun.ts';
-import { runToLessonStop } from '../lessons/runToStop.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { scenarioWithReadersCommands } from './runByHand.ts';
 
@@ -21,7 +20,7 @@ it.each(WITH_GOALS)(
     vi.stubGlobal('cancelAnimationFrame', () => {});
     const { session, state } = testSession();
     await session.load(read(text));
-    await runToLessonStop(session, Infinity);
+    await session.seekStop(Infinity);
     const { scenario, shown, until } = ownRunOf(state());
     async function cluster() {
       await session.seek({ tick: shown.tick });

@@ -10,7 +10,6 @@ import { read, testSession } from '../session/page.fixture.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
 import { quizUnderWay } from './quizUnderWay.ts';
-import { runToLessonStop } from './runToStop.ts';
 
 let stored: Map<string, string>;
 
@@ -28,7 +27,7 @@ async function page(text: string, stop: number, isPreview = false) {
   const { session, state } = testSession();
   watchFirstTries(session.store);
   await session.load(read(text), { isPreview });
-  await runToLessonStop(session, stop);
+  await session.seekStop(stop);
   const help = (choice: number | null, hints = 0) =>
     session.store.setState({ lessonHelp: { stop: state().world?.director.stop?.number ?? 0, choice, hints } });
   return { session, state, help, tries: () => attemptAt(state()).tries };
@@ -73,7 +72,7 @@ it('doesn’t carry a choice into another lesson, and stores nothing of a previe
   help(0);
   expect([tries().length, stored.size]).toEqual([1, 0]);
   await session.load(read(LESSON_TEXT));
-  await runToLessonStop(session, 2);
+  await session.seekStop(2);
   expect(tries()).toEqual([]);
 });
 

@@ -3,13 +3,10 @@
 import type { StepIndex } from '../../model/base/ids.ts';
 import { type Director, isAsWritten, isGoalOpen, type LessonStop, stopsOf } from '../../model/scenario/director.ts';
 import type { Statement, StopAction } from '../../model/scenario/scenario.ts';
-import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
+import { LESSON_STOP_KINDS, type Milestone, type MilestoneKind } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { KEY_EVENTS } from '../session/playbackStops.ts';
-
-/** The kinds of milestones at which a lesson shows a text. */
-export const LESSON_STOP_KINDS: readonly MilestoneKind[] = ['stop', 'question', 'goal'];
 
 /** The kinds of milestones at which a lesson waits for its reader. */
 export const LESSON_WAIT_KINDS: readonly MilestoneKind[] = [...LESSON_STOP_KINDS, 'answer', 'reached'];

@@ -3,7 +3,7 @@
 import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
-import type { MilestoneKind } from '../../model/timeline.ts';
+import { LESSON_STOP_KINDS, type MilestoneKind } from '../../model/timeline.ts';
 import { serversOf } from '../../model/world.ts';
 import { isForStudents } from '../../scenario/forStudents.ts';
 import { mayAutoplay, session } from '../app/pageSession.ts';
@@ -16,7 +16,6 @@ import { setSelection } from '../store/view.ts';
 import { goalReachedDifferently, replayGoalSolution } from './goalSolution.ts';
 import {
   comingStop,
-  LESSON_STOP_KINDS,
   LESSON_WAIT_KINDS,
   type LessonState,
   lessonState,
@@ -28,7 +27,6 @@ import { selectHintsPassed, selectIsGraded, selectIsLecture, selectLessonHelp, u
 import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
-import { arrivalAtStop, runToLessonStop } from './runToStop.ts';
 import { movesSinceStop, selectIsGoalSolved } from './solvedGoal.ts';
 
 const { getState, setState } = pageStore;
@@ -41,13 +39,12 @@ function startCursor(): Cursor {
   return step > 0 ? { step } : { tick: 0 };
 }
 
+/** Null while another run loads. A press would be judged by the lesson shown, but act on the one that comes. */
 function currentLessonState(): LessonState | null {
+  if (session.isLoading()) return null;
   const { world, scenario } = getState();
   return world && lessonState(world, countStops(scenario.script), selectIsGoalSolved(getState()));
 }
-
-/** True while the lesson before is being opened. A press meanwhile would act on the lesson that is about to go. */
-let isLeaving = false;
 
 const isRewound = (): boolean => getState().rewoundFrom !== null;
 
@@ -88,7 +85,7 @@ export function goForward(): Promise<void> {
 export async function goOnOrGiveUp(): Promise<void> {
   if (isRewound()) await endRewind(session);
   const state = currentLessonState();
-  if (state === null || isLeaving) return;
+  if (state === null) return;
   const { phase, stop, isOver } = state;
   setSelection(null); // the inspector would cover the next text or hint
   if (isInPuzzle() && (await (await import('./puzzleControl.ts')).forwardInPuzzle())) return;
@@ -97,7 +94,7 @@ export async function goOnOrGiveUp(): Promise<void> {
   if (phase === 'solved') return getState().playing ? session.skipSolvedGoal() : session.playSolvedGoal();
   if (phase === 'act' && stop?.action.do === 'goal' && !hasPendingReplayCommands(getState()))
     return showHelp(stop.action.hints.length, stop.step);
-  if (isOver) return goToNextLesson();
+  if (isOver) return leaveLesson('openNextLesson');
   if (getState().playing) return session.jump(LESSON_PAUSE_KINDS, true);
   // In a replay, skip the pause at the goal, because the viewer has nothing to do there.
   if (upcomingReplayGoalText(getState()) !== null) await session.jump(['goal'], true);
@@ -141,11 +138,11 @@ export function goForwardOrPause(): Promise<void> | void {
 export async function goBack(): Promise<void> {
   if (isRewound()) await endRewind(session);
   const state = currentLessonState();
-  if (state === null || isLeaving) return;
+  if (state === null) return;
   if (state.phase === 'left') return returnToLesson();
   if (isInPuzzle() && (await (await import('./puzzleControl.ts')).backInPuzzle())) return;
   const { step, milestones, scenario } = getState();
-  if (state.phase === 'intro' && selectIsLecture(getState()) && !isEmbedded) return goToPreviousLesson();
+  if (state.phase === 'intro' && selectIsLecture(getState()) && !isEmbedded) return leaveLesson('openPreviousLesson');
   if (state.isOver && lessonAttemptOf(scenario.script).ending !== null) return showLessonEnding(scenario.script, null);
   const opening = selectOpeningStep(getState());
   if (state.phase !== 'free')
@@ -155,58 +152,51 @@ export async function goBack(): Promise<void> {
   await session.seek(before > opening ? { step: before } : startCursor());
 }
 
-async function goToNextLesson(): Promise<void> {
+async function leaveLesson(way: 'openNextLesson' | 'openPreviousLesson'): Promise<void> {
   const { scenario } = getState();
-  const { openNextLesson } = await import('./openLesson.ts');
-  // An earlier press may have opened it meanwhile, and this one mustn't skip it.
-  if (getState().scenario.script === scenario.script) await openNextLesson();
+  const lessons = await import('./openLesson.ts');
+  // An earlier press may have opened that lesson meanwhile, and this one mustn't skip it.
+  if (getState().scenario.script === scenario.script && !session.isLoading()) await lessons[way]();
 }
 
-async function goToPreviousLesson(): Promise<void> {
-  isLeaving = true;
-  try {
-    await (await import('./openLesson.ts')).openPreviousLesson();
-  } finally {
-    isLeaving = false;
-  }
+/** Limits a stop's number to a student's first open task, because later stops give its answer away. */
+async function allowedStop(wanted: number): Promise<number> {
+  const [open] = isForStudents(getState().scenario) ? (await import('./firstTries.ts')).openTasks(getState()) : [];
+  return Math.min(wanted, open?.stop ?? wanted);
 }
 
 /** Goes to the lesson stop with this 1-based number, and runs the simulation further if needed. */
 export async function showLessonStop(wanted: number): Promise<void> {
-  await arrivalAtStop(session); // or its remaining jumps would start from the stop chosen here
+  if (session.isLoading()) return;
   await session.skipSolvedGoal(); // so that the goal counts
-  // A student can't jump past an open task, because later stops give its answer away.
-  const [open] = isForStudents(getState().scenario) ? (await import('./firstTries.ts')).openTasks(getState()) : [];
-  const number = Math.min(wanted, open?.stop ?? wanted);
+  const number = await allowedStop(wanted);
   setSelection(null); // the inspector would cover the text
   setState({ rewoundFrom: null });
-  if (currentLessonState()?.phase === 'left') await returnToLesson();
-  const known = getState().milestones.filter(({ kind }) => LESSON_STOP_KINDS.includes(kind));
-  const target = known[number - 1] ?? known.at(-1);
-  await session.seek({ step: target?.step ?? 0 });
-  if (known.length < number) await runToLessonStop(session, number - known.length);
+  if (currentLessonState()?.phase === 'left') await returnToScenario();
+  await session.seekStop(number);
 }
 
 /** Reloads the lesson without user commands, and goes to the stop with this number. */
 export async function restartLesson(number = 1): Promise<void> {
   const { reparse } = await import('../../scenario/sourceText.ts');
-  const { scenario, preset } = getState();
+  const cursor = { stop: await allowedStop(number) };
+  const { scenario, preset, isPreview } = getState();
   const read = reparse(scenario);
   if (!read.ok) return;
   setState({ lessonHelp: NO_LESSON_HELP });
-  await session.load(read.scenario, { preset, isPreview: getState().isPreview, keepsUrl: true });
-  await showLessonStop(number);
+  await session.load(read.scenario, { preset, isPreview, cursor, keepsUrl: true });
 }
 
 /** Records the reader's choice and plays the run, which shows the right answer. */
 export async function answerQuestion(choice: number): Promise<void> {
   if (isRewound()) await endRewind(session);
+  if (session.isLoading()) return;
   updateHelp({ choice });
   setSelection(null);
   if (!getState().playing) await playToNextStop();
 }
 
-/** Starts playback if the lesson waits at a one-click first goal. Does nothing if the page is only passing that goal. */
+/** Starts playback if the lesson waits at a one-click first goal. Does nothing if the reader has gone on meanwhile. */
 export async function autoplayLiveGoal(scenario: Scenario): Promise<void> {
   await session.settled();
   const { world, scenario: shown } = getState();

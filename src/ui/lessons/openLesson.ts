@@ -2,25 +2,21 @@
 
 import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
-import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { parse } from '../../scenario/parse.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
-import { fetchJobData, session } from '../app/pageSession.ts';
-import { createSession } from '../session/session.ts';
+import { session } from '../app/pageSession.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
-import { selectUserCommands } from '../store/selectors.ts';
-import { createPageStore, NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
+import { selectArea } from '../store/selectors.ts';
+import { NO_LESSON_HELP, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
-import { createEngineConnection } from '../workers/remote.ts';
 import { migrateLessonBookmark } from './bookmark.ts';
 import { countDone } from './firstTries.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectIsLecture } from './lessonHelp.ts';
 import { quizUnderWay } from './quizUnderWay.ts';
 import { currentLessonId, nextLessonId, previousLessonId } from './route.ts';
-import { runToLessonStop } from './runToStop.ts';
 
 /** Returns the scenario text of a lesson or quiz. A new quiz gets a random seed. A lecture goes on until a quiz is chosen. */
 function textOf(id: string): string | undefined {
@@ -41,8 +37,7 @@ export async function openLesson(id: string, stop = 0): Promise<boolean> {
   const first = id === FIRST_LESSON.id || chapterOfQuiz(id) || hasPuzzle ? Math.max(1, underWay?.stop ?? stop) : stop;
   showArea('learn');
   pageStore.setState({ lessonHelp: NO_LESSON_HELP });
-  await session.load(parsed.scenario, { preset: id, autoplay: first === 0 });
-  await runToLessonStop(session, first);
+  await session.load(parsed.scenario, { preset: id, cursor: { stop: first }, autoplay: first === 0 });
   return true;
 }
 
@@ -69,26 +64,12 @@ export async function openPreviousLesson(): Promise<void> {
   const id = isForStudents(state.scenario) ? undefined : previousLessonId(currentLessonId(state));
   const parsed = id === undefined ? null : parse(textOf(id) ?? '');
   if (!id || !parsed?.ok) return session.seek({ step: 0 });
-  const last = await stateAtLastStop(parsed.scenario);
-  if (pageStore.getState().scenario !== state.scenario) return; // the user has opened something else
-  await session.load(
-    { ...parsed.scenario, userCommands: selectUserCommands(last) },
-    { preset: id, cursor: { step: last.step } },
-  );
-}
-
-/** Uses an engine of its own, so that the stops on the way don't flash by on the screen. */
-async function stateAtLastStop(scenario: Scenario): Promise<PageState> {
-  const remote = createEngineConnection();
-  const hidden = createSession({ store: createPageStore(), remote, jobData: fetchJobData });
-  await hidden.load(scenario);
-  await runToLessonStop(hidden, Infinity);
-  remote.close();
-  return hidden.store.getState();
+  await session.load(parsed.scenario, { preset: id, cursor: { stop: Infinity } });
 }
 
 /** Opens the lesson where the reader stopped last time, or else the first lesson. */
 export async function resumeLesson(): Promise<void> {
   const { lesson, stop } = await migrateLessonBookmark(readLessonProgress());
+  if (selectArea(pageStore.getState()) !== 'learn') return; // the reader has left during the download
   if (lesson === null || !(await openLesson(lesson, stop))) await openLesson(FIRST_LESSON.id);
 }

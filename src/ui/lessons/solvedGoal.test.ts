@@ -8,7 +8,6 @@ import { read, testSession } from '../session/page.fixture.ts';
 import { countDone, watchFirstTries } from './firstTries.ts';
 import { leadsOnWithoutPause } from './goalPause.ts';
 import { draggableSpan } from './rewind.ts';
-import { runToLessonStop } from './runToStop.ts';
 import { selectIsGoalSolved } from './solvedGoal.ts';
 
 beforeEach(() => {
@@ -24,7 +23,7 @@ async function afterMoves(goal: string, moves: string, next = 'stop Next.') {
   const text = `${opening}\ngoal Do it. {\nreach now > 200\n${goal}\n}\nwait 50\n${next}\nend`;
   await page.session.load(read(text), { isPreview: true });
   watchFirstTries(page.session.store);
-  await runToLessonStop(page.session, 1);
+  await page.session.seekStop(1);
   for (const command of read(`raft 1\n${moves}`).script.flatMap(({ action }) => actionCommands(action)))
     await page.session.perform(command);
   return page;
@@ -95,7 +94,7 @@ it(
       )) {
         const { session, state } = testSession();
         await session.load(scenario);
-        await runToLessonStop(session, stop);
+        await session.seekStop(stop);
         const { world, step } = state();
         const [asked] = stopsOf(scenario.script)
           .slice(stop - 1, stop)

@@ -1,9 +1,11 @@
 // Moves to another moment of a run: by step, jump, breakpoint or branch switch. Every move pauses playback.
+
 import { NEVER, type NodeId, type Tick } from '../../model/base/ids.ts';
 import type { Trigger } from '../../model/scenario/breakpoint.ts';
+import { countStops } from '../../model/scenario/director.ts';
 import type { Cursor } from '../../model/scenario/scenario.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
-import type { MilestoneKind } from '../../model/timeline.ts';
+import { LESSON_STOP_KINDS, type MilestoneKind, SEARCH_HORIZON_MS } from '../../model/timeline.ts';
 import { t } from '../../translations/translate.ts';
 import type { MessageEnd, SentMessage } from '../../wire/messageEnd.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
@@ -15,12 +17,12 @@ import type { RemoteReply } from '../workers/remote.ts';
 import * as notices from './notices.ts';
 import type { ActiveBreakpoint } from './parsedBreakpoints.ts';
 import type { Playback } from './playback.ts';
-import { currentCursor, type EngineRequests, SEEK_SLICE_MS } from './requests.ts';
+import { currentCursor, type EngineRequests, LESSON_SLICE_MS, SEEK_SLICE_MS } from './requests.ts';
 
-/** How far ahead a jump or a search for a breakpoint simulates, in virtual time. */
-const SEARCH_HORIZON_MS = 60_000;
 export interface Navigation {
   seek(cursor: Cursor): Promise<void>;
+  seekStop(stop: number): Promise<void>;
+  finishSeekStop(stop: number, id: number, isReached: boolean): Promise<void>;
   step(): Promise<void>;
   stepBack(): Promise<void>;
   fingerprint(): Promise<string | null>;
@@ -47,6 +49,30 @@ export function createNavigation(
   function seek(cursor: Cursor): Promise<void> {
     pause();
     return requests.seek(cursor);
+  }
+
+  /** Moves to a lesson's stop, counted from 1, or to its last stop. Goals on the way are solved. */
+  async function seekStop(stop: number): Promise<void> {
+    pause();
+    const id = requests.begin();
+    await finishSeekStop(stop, id, await askForStop(stop, false));
+  }
+
+  /** Does what is left after the first slice of the request `id`, unless the user has asked for something else. */
+  async function finishSeekStop(stop: number, id: number, isReached: boolean): Promise<void> {
+    let isDone = isReached;
+    while (!isDone && requests.isLatest(id)) isDone = await askForStop(stop, true);
+    const { world } = getState();
+    const isStuck = world && (world.director.stop?.number ?? 0) < Math.min(stop, countStops(world.script));
+    // This jump fails, and its notice says why the lesson goes no further.
+    if (isStuck && requests.isLatest(id)) await jump(LESSON_STOP_KINDS, true);
+  }
+
+  function askForStop(stop: number, goesOn: boolean): Promise<boolean> {
+    return ask(
+      () => ({ type: 'seekStop', stop, goesOn, budgetMs: goesOn ? SEEK_SLICE_MS : LESSON_SLICE_MS }),
+      (reply) => requests.showOrRefuse(reply, t`Couldn’t go to that moment`),
+    );
   }
 
   /** Moves one step forward. Two calls always make two steps, even if the first is still pending. */
@@ -201,6 +227,8 @@ export function createNavigation(
 
   return {
     seek,
+    seekStop,
+    finishSeekStop,
     step,
     stepBack,
     fingerprint,

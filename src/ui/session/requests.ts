@@ -14,6 +14,11 @@ import { notify } from './notices.ts';
 
 /** The real time for one slice of a long seek. It gives about 30 frames per second. */
 export const SEEK_SLICE_MS = 30;
+/**
+ * The real time for the first slice of a seek in a lesson. Each slice ends in a frame, which would show an earlier stop.
+ * So it's long enough for the built-in lessons on a slow phone.
+ */
+export const LESSON_SLICE_MS = 2000;
 /** The real time that one request may take during playback without delaying the next frame. */
 export const PLAYBACK_BUDGET_MS = 8;
 /** The page shows a busy indicator when a reply takes longer than this. */

@@ -11,7 +11,7 @@ import type { BugId } from '../../model/scenario/setup.ts';
 import { hasAbandonedBranch } from '../../model/timeline.ts';
 import type { World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
-import type { EngineRequest } from '../../wire/protocol.ts';
+import type { EngineRequest, LoadCursor } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
 import { screenWithoutSheet, underlyingArea } from '../store/screen.ts';
 import { selectArea, selectIsLesson, selectSelectedNode, withUserCommands } from '../store/selectors.ts';
@@ -25,7 +25,7 @@ import { createNavigation } from './navigation.ts';
 import * as notices from './notices.ts';
 import { createPlayback } from './playback.ts';
 import { createRunQueries } from './queries.ts';
-import { createEngineRequests, SEEK_SLICE_MS } from './requests.ts';
+import { createEngineRequests, LESSON_SLICE_MS, SEEK_SLICE_MS } from './requests.ts';
 import { type BranchState, type RestoreResult, restoreRun } from './restore.ts';
 import { speedOnLoad } from './speed.ts';
 
@@ -61,8 +61,8 @@ export interface LoadOptions {
   readonly texts?: TextHistory | 'same';
   /** The screen that shows the run; default: that of the open area. */
   readonly screen?: PageState['screen'];
-  /** The moment to show; default: `opening`, which is step 0, or the drawn logs of a scenario that has them. */
-  readonly cursor?: Cursor | 'opening';
+  /** The moment to show; default: `opening`. */
+  readonly cursor?: LoadCursor;
   /** Starts playing once the moment is reached, unless the user has done something in the meantime. */
   readonly autoplay?: boolean;
   /** The page's URL describes this run, so the URL must not be cleared. */
@@ -143,8 +143,9 @@ export function createSession({
     if (loading !== mine) return mine.retry; // another run has been asked for, or the worker was lost
     const id = requests.begin();
     const shouldPlay = (): boolean => autoplay && requests.isLatest(id) && mayAutoplay();
+    const budget = runArea === 'learn' && { budgetMs: LESSON_SLICE_MS };
     const isReached = await ask(
-      () => ({ type: 'load', scenario, cursor, ...(newData && { data: newData }) }),
+      () => ({ type: 'load', scenario, cursor, ...budget, ...(newData && { data: newData }) }),
       (reply) => {
         if (loading === mine) loading = null;
         if (reply.type !== 'frame') return requests.showOrRefuse(reply, t`Couldn’t load the scenario`);
@@ -182,8 +183,10 @@ export function createSession({
         return reply.reached;
       },
     );
-    if (mine.retry) await mine.retry;
-    else if (!isReached && cursor !== 'opening') {
+    if (mine.retry) return mine.retry;
+    if (cursor === 'opening' || getState().scenario.script !== scenario.script) return;
+    if ('stop' in cursor) await navigation.finishSeekStop(cursor.stop, id, isReached);
+    else if (!isReached) {
       await requests.seekTo(() => cursor, id);
       if (shouldPlay()) play();
     }

@@ -109,7 +109,9 @@ export function connectToParentPage(): void {
   const reportChanges = () => {
     const state = pageStore.getState();
     // Playback can overshoot a lesson stop and seek back. Report nothing until the engine is idle.
-    if (!state.playing && session.settled() !== null) return;
+    // The last reply may be to a view's query, which doesn't change the store.
+    const pending = state.playing ? null : session.settled();
+    if (pending) return void pending.then(reportSoon);
     const now = performance.now();
     if (hasMoved(state, reported) && (!state.playing || now - momentAt >= MOMENT_INTERVAL_MS)) {
       momentAt = now;
@@ -123,13 +125,14 @@ export function connectToParentPage(): void {
     for (const event of lessonEmbedEvents(atStop, lesson)) post(event);
     lesson = atStop;
   };
-  reportChanges();
-  reportClip();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  pageStore.subscribe(() => {
+  function reportSoon(): void {
     clearTimeout(timer);
     timer = setTimeout(reportChanges);
-  });
+  }
+  reportChanges();
+  reportClip();
+  pageStore.subscribe(reportSoon);
 }
 
 /** Reports the moments and stops of an answer's clip, as those of a lesson. */
@@ -176,6 +179,8 @@ function hasMoved(state: PageState, previous: PageState): boolean {
 }
 
 async function runCommand(command: EmbedCommand): Promise<void> {
+  // A command right after `open` is meant for that link's run.
+  while (session.isLoading() && session.settled()) await session.settled();
   const sheet = selectOpenSheet(pageStore.getState());
   if (sheet?.kind === 'answer' && command.raft !== 'open') return runInClip(command, sheet);
   switch (command.raft) {
