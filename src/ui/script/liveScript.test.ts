@@ -163,3 +163,30 @@ it('suggests waiting only if the expected value is committed, and waiting then h
   expect(await notesOf('expect value x=2 on c1')).toEqual([expect.stringContaining('write “on servers”')]);
   expect(await notesOf('by hand\n@900.1 expect value x=1 on n3')).toEqual([expect.stringMatching(/later time/)]);
 });
+
+describe('running to a breakpoint right after an edit', () => {
+  async function pressAfter(text: string) {
+    const editor = await editorWith('raft 1\nwait 100\ncrash n1\n');
+    editor.session.store.setState({ breakpoints: [{ text: 'line 3', isOn: true }] });
+    editor.script.edit(text, 1);
+    return { ...editor, done: editor.session.runToBreakpoint(true) };
+  }
+
+  it.each([
+    ['acts on the edited run', 'wait 50', 150],
+    ['acts on the old run if the text has an error', 'wiat 50', 100],
+  ])('%s', async (_, line, at) => {
+    const { state, done } = await pressAfter(`raft 1\n${line}\nwait 100\ncrash n1\n`);
+    await done;
+    expect(state().shownAt).toBe(at);
+  });
+
+  it('does nothing if the user types on', async () => {
+    const { script, state, done, settle } = await pressAfter('raft 1\nwait 10\ncrash n1\n');
+    const stop = script.checks.subscribe(() => script.edit('raft 1\nwait 1\ncrash n1\n', 1));
+    await done;
+    stop();
+    expect(state().step).toBe(0);
+    await settle();
+  });
+});

@@ -52,6 +52,8 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
   let approached: LineVisit | null = null;
   /** The edit that the session is loading. */
   let loading: Scenario | null = null;
+  /** Resolves when the last edit's moment is shown. */
+  let editShown: Promise<void> | null = null;
   let typingPause: ReturnType<typeof setTimeout> | undefined;
   let isTyping = false;
 
@@ -76,7 +78,7 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     if (visit) wanted = null;
     if (selectIsTextAhead(getState()) && loading !== check.scenario) {
       loading = check.scenario;
-      void goTo(visit ?? START, check);
+      editShown = goTo(visit ?? START, check);
     } else if (visit) void goTo(visit);
   }
 
@@ -153,6 +155,25 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     return checkNow();
   }
 
+  async function finishEdit(): Promise<boolean> {
+    await history.moving();
+    if (isTyping || (selectIsTextAhead(getState()) && currentCheck() === null)) await firstResultOfCheck();
+    await editShown;
+    return !isTyping;
+  }
+
+  /** A long check's first report of progress is enough, because `follow` then loads the run. */
+  function firstResultOfCheck(): Promise<void> {
+    return new Promise((resolve) => {
+      const stop = checker.store.subscribe(done);
+      function done(): void {
+        stop();
+        resolve();
+      }
+      void checkNow().then(done);
+    });
+  }
+
   function show(target: ScriptTarget): void {
     wanted = target;
     follow();
@@ -178,6 +199,7 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     return visit;
   }
 
+  session.connectEditor(finishEdit);
   return { checks: checker.store, chosen, watch, edit, runNow, show, stepLine };
 }
 

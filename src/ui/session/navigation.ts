@@ -19,7 +19,11 @@ import type { ActiveBreakpoint } from './parsedBreakpoints.ts';
 import type { Playback } from './playback.ts';
 import { currentCursor, type EngineRequests, LESSON_SLICE_MS, SEEK_SLICE_MS } from './requests.ts';
 
+/** Runs an edit of the script that isn't the run yet. Resolves to false if the user has typed on meanwhile. */
+type FinishEdit = () => Promise<boolean>;
+
 export interface Navigation {
+  connectEditor(finish: FinishEdit): void;
   seek(cursor: Cursor): Promise<void>;
   seekStop(stop: number): Promise<void>;
   finishSeekStop(stop: number, id: number, isReached: boolean): Promise<void>;
@@ -44,6 +48,12 @@ export function createNavigation(
   const { getState, setState } = store;
   const { ask } = requests;
   const notify = (notice: notices.NewNotice | null): void => notices.notify(store, notice);
+
+  let finishEdit: FinishEdit | null = null;
+
+  function connectEditor(finish: FinishEdit): void {
+    finishEdit = finish;
+  }
 
   /** Moves to a moment, and simulates up to it if needed. Of several queued seeks, only the last runs. */
   function seek(cursor: Cursor): Promise<void> {
@@ -141,6 +151,7 @@ export function createNavigation(
   /** Moves to the next (or previous) step that hits a breakpoint. With `only`, just the breakpoint with that text counts. */
   async function runToBreakpoint(forward: boolean, only?: string): Promise<void> {
     pause();
+    if (finishEdit && !(await finishEdit())) return;
     const id = requests.begin();
     const { activeBreakpoints } = await import('./parsedBreakpoints.ts');
     if (!requests.isLatest(id)) return;
@@ -226,6 +237,7 @@ export function createNavigation(
   }
 
   return {
+    connectEditor,
     seek,
     seekStop,
     finishSeekStop,
