@@ -14,8 +14,7 @@ import { watchScrollHintClicks } from './ui/browser/moreBelow.ts';
 import { takeOver } from './ui/firstVisit/takeOver.ts';
 import { cacheQuestionTexts, firstTranslation, loadAllTexts } from './ui/firstVisit/texts.ts';
 import { App } from './ui/frame/App.tsx';
-import { isLoadFailure } from './ui/lazy/lazyView.ts';
-import { loadFailedNotice, notify } from './ui/session/notices.ts';
+import { isLoadFailure, notifyLoadFailure } from './ui/session/loadFailure.ts';
 import { readStorage, STORAGE_KEYS } from './ui/store/saved/storage.ts';
 import { pageStore } from './ui/store/store.ts';
 
@@ -35,7 +34,7 @@ cacheQuestionTexts();
 
 // Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.
 addEventListener('unhandledrejection', ({ reason }) => {
-  if (isLoadFailure(reason)) notify(pageStore, loadFailedNotice());
+  if (isLoadFailure(reason)) notifyLoadFailure();
 });
 
 // Exposes the painted step and time to end-to-end tests. The page itself never reads these attributes.
@@ -50,7 +49,7 @@ void applyLanguage(initialLanguage(), firstTranslation).then(async (isLanguageLo
   createRoot(root).render(<App />);
   if (readStorage(STORAGE_KEYS.preferences) !== null) await preferences.catch(() => {}); // wait, so that the first run starts at the saved speed
   await openPage(() => void takeOver(root));
-  if (!isLanguageLoaded) notify(pageStore, loadFailedNotice()); // notify last, because loading a run clears all notices
+  if (!isLanguageLoaded) notifyLoadFailure(); // notify last, because loading a run clears all notices
   await globalThis.firstVisit?.loaded;
   await loadAllTexts();
   dispatchEvent(new Event('opened')); // scripts/build/register.js waits for it

@@ -26,7 +26,6 @@ for (let seed = FIRST; seed <= LAST; seed++) {
       await page.reload();
       await page.locator('#poster').waitFor({ state: 'detached' });
       await expect(forward).toBeVisible();
-      // The lesson passes its earlier stops first, and a press at one of those would be lost.
       await expect.poll(seenStops).toBeGreaterThanOrEqual(seen);
       await playground.frames(30);
     }

@@ -77,7 +77,7 @@ test('a moment is run before its picture’s code has come, and its picture and 
 }) => {
   const { page } = playground;
   const screen = await delayRequest(page, '**/assets/screen-*.js');
-  const afterPicture = await delayRequest(page, '**/assets/{captions,visits}-*.js');
+  const afterPicture = await delayRequest(page, '**/assets/captions-*.js');
   const others = await delayRequest(page, '**/assets/{learn,details}-*.js');
   await page.setViewportSize(SCREENS.phone);
   await page.goto('./?lang=zh#v=1&p=first-election&at=9.202&tab=logs', { waitUntil: 'commit' });
@@ -127,7 +127,7 @@ test('a question’s page plays in a sandboxed frame', async ({ page, baseURL })
 });
 
 test('a link that is entered while the first lesson loads isn’t lost', async ({ playground: { page, root } }) => {
-  const [engine, links] = [await delayRequest(page, '**/thread-*.js'), await delayRequest(page, '**/visits-*.js')];
+  const [engine, links] = [await delayRequest(page, '**/thread-*.js'), await delayRequest(page, '**/permalink-*.js')];
   await page.goto('./', { waitUntil: 'commit' });
   await expect(root.locator('.learn')).toBeAttached();
   await page.evaluate(() => location.assign('#v=1&q=split-brain'));

@@ -96,7 +96,6 @@ test('a pasted text is counted', { tag: '@phone-only' }, async ({ playground }) 
   await dialog.getByRole('textbox', { name: 'Your text' }).fill('To be, or not to be:\nthat is the question.\n');
   await dialog.getByRole('button', { name: 'Start job' }).click();
   await expect(dialog).toHaveCount(0);
-  // The dialog closes before the job has loaded. Until then, a command goes to the previous run.
   await expect(job(playground)).toBeVisible();
   await playground.command('until job done');
   await expect(verdict(playground)).toHaveText('The output is the same as that of a sequential run.');

@@ -252,9 +252,6 @@ test('a breakpoint moves with its line', async ({ playground }) => {
   await expect(page.locator('.cm-gutterElement.breakpoint')).toHaveText('8');
   await expect(verdict).toHaveText('✗ Line 12 fails');
   await playground.atStep(0);
-  // The verdict comes before the edited run has loaded. Only that run can mark a line.
-  await line('await leader').first().click();
-  await expect(shown).toHaveText('await leader');
   await page.keyboard.press('F8');
   await expect(shown).toHaveText('crash leader');
 });

@@ -174,7 +174,6 @@ test('a run that a lesson replaces is kept, and one that is only left isn’t', 
   await expect(playground.story).toContainText('put x early');
   await playground.command('crash n2');
   await page.goBack();
-  // The lesson passes its earlier stops first, and a press at one of those wouldn't end it.
   await expectStop(page, FIRST_STOPS.length);
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await page.getByRole('button', { name: 'Go on in Play' }).click();

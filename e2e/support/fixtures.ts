@@ -151,7 +151,7 @@ export function playgroundOn(page: Page): Playground {
       // An answer plays beside the page's own run, and needs none.
       if (!linkOrScenario.includes('&q='))
         await expect(root).toHaveAttribute('data-step', goal === null ? /^\d+$/ : String(goal));
-      // The page marks its history entry when it has opened the link. Before that, a lesson passes its earlier stops.
+      // The page marks its history entry when it has opened the link.
       if (/&(q|stop)=/.test(linkOrScenario)) await page.waitForFunction(() => history.state !== null);
       await expect(page.locator('#poster')).toHaveCount(0);
       // The picture of causes hides the cluster.

@@ -12,8 +12,8 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   verdicts: ['stage/verdicts/Verdicts.tsx', 'logs/Decisions.tsx', 'announcer/RunAnnouncer.tsx'],
   answer: ['learn/AnswerPage.tsx', 'worker/clip.ts'],
   links: ['app/permalink.ts', 'ui/frame/PhonePanels.tsx'],
-  visits: ['app/history/visits.ts', 'app/openAnswer.ts', 'lessons/firstTries.ts'],
-  lessons: ['lessons/bookmark.ts', 'lessons/openLesson.ts'],
+  visits: ['app/openAnswer.ts'],
+  lessons: ['lessons/openLesson.ts'],
   embed: ['app/embed/embed.ts', 'embed/FullPageLink.tsx', 'workers/workersWithoutOrigin.ts'],
   play: [
     'timeline/Timeline.tsx',
@@ -26,7 +26,7 @@ export const PARTS: Readonly<Record<PartId, readonly string[]>> = {
   ],
   details: ['inspector/Inspector.tsx', 'logs/Logs.tsx', 'logs/table/LogStrip.tsx'],
   wide: ['ui/frame/WidePanels.tsx'],
-  job: ['stage/job/JobStage.tsx', 'mapreduce/WordTable.tsx', 'session/jobData.ts'],
+  job: ['stage/job/JobStage.tsx', 'mapreduce/WordTable.tsx'],
   figures: ['runFigures/RunFigures.tsx'],
   chart: ['chart/Chart.tsx', 'worker/tools.ts'],
 };
@@ -54,8 +54,10 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'scenario/forStudents.ts',
     'ui/lessons/lesson.ts',
     'ui/lessons/oneClick.ts',
+    'ui/lessons/replay.ts',
     'ui/lessons/rewind.ts',
     'ui/store/saved/preferences.ts',
+    'ui/store/saved/progress.ts',
     'ui/store/problem.ts',
     'ui/widgets/story/Notes.tsx',
   ],
@@ -83,9 +85,15 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
   // Without the decisions in the logs, which need `learn`.
   verdicts: ['stage/verdicts/Verdicts.tsx', 'announcer/RunAnnouncer.tsx'],
   parse: ['src/scenario/parse.ts', 'src/scenario/sourceText.ts'],
-  permalink: ['app/permalink.ts', 'store/phoneDetails.ts', 'store/storyPlace.ts'],
-  // What the page starts once a link is shown.
-  visits: ['app/history/visits.ts', 'lessons/firstTries.ts'],
+  // What keeps the user's work comes with what opens it, so that no failed download leaves one without the other.
+  permalink: [
+    'app/permalink.ts',
+    'app/work/keepWork.ts',
+    'lessons/bookmark.ts',
+    'learn/MeasurementOffer.tsx', // in a file of its own, it would come late and move the lesson's text
+    'store/phoneDetails.ts',
+    'store/storyPlace.ts',
+  ],
   // These come last, so that a shared lesson doesn't load them for a module that they share with links.
   play: PARTS.play,
   details: PARTS.details,

@@ -114,7 +114,7 @@ export default function Keys(): null {
       bindings[key] = (event) => {
         const state = pageStore.getState();
         const action = keyBindings(selectArea(state)).get(key);
-        if (!action || (action.group !== 'page' && !selectIsRunVisible(state))) return;
+        if (!action || (action.group !== 'page' && (!selectIsRunVisible(state) || state.isLoadingJob))) return;
         if (isCharacterKey(key) && !takesCharacterKey(action, state)) return;
         const isCombination = key.startsWith('$mod');
         if (isCombination ? isComposing(event) : !isForPage(event)) return;

@@ -22,7 +22,13 @@ async function switchTo(area: AreaId): Promise<void> {
     ? { screen: asReplayOf(screen, replayedSheet(state.screen)) }
     : { screen, selection: null };
   pageStore.setState({ ...view, notices: [], fault: null });
-  if (needsOtherRun) await (await import('./history/areaRuns.ts')).openKeptRun(area);
+  try {
+    if (needsOtherRun) await (await import('./history/areaRuns.ts')).openKeptRun(area);
+  } catch (error) {
+    // After a failed download, the run that is still loaded must not pass for this area's.
+    pageStore.setState({ screen: state.screen, fault: state.fault });
+    throw error;
+  }
 }
 
 export function openTests(testTab: TestTabId): Promise<void> {

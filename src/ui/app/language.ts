@@ -6,7 +6,7 @@ import { type Language, pickLanguage } from '../../translations/languages.ts';
 import { loadTranslation } from '../../translations/load.ts';
 import { setTranslation } from '../../translations/translate.ts';
 import { readerLanguage } from '../firstVisit/reader.ts';
-import { loadFailedNotice, notify } from '../session/notices.ts';
+import { notifyLoadFailure } from '../session/loadFailure.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { updateSaved } from '../store/saved/saved.ts';
 import { STORAGE_KEYS } from '../store/saved/storage.ts';
@@ -60,7 +60,7 @@ export async function applyLanguage(
 }
 
 async function switchTo(language: Language): Promise<void> {
-  if (!(await applyLanguage(language))) notify(pageStore, loadFailedNotice());
+  if (!(await applyLanguage(language))) notifyLoadFailure();
 }
 
 /** Applies and saves the user's choice of language. Updates the URL too, so that a reload keeps the choice. */

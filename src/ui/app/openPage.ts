@@ -1,6 +1,8 @@
 // Starts the page: it shows the run of the URL, or the run before a reload.
+
 import { isReload, navigationType } from '../firstVisit/reader.ts';
 import { watchLinearizability } from '../session/historyVerdict.ts';
+import { isLoadFailure, notifyLoadFailure, OPENING_FAILURE } from '../session/loadFailure.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { watchDraft } from '../store/saved/draft.ts';
 import { readPresentedArea, repairHistoryEntry, replaceUrlFragment } from '../store/saved/storage.ts';
@@ -8,6 +10,7 @@ import { pageStore } from '../store/store.ts';
 import { setPresenting, showArea, watchPresentation } from '../store/view.ts';
 import { watchFileDrops } from './files/fileDrops.ts';
 import { openFirstUrl } from './openFromUrl.ts';
+import { markPageOpened } from './pageOpened.ts';
 import { backgroundEngine } from './pageSession.ts';
 import { watchUnsavedWork } from './work/unsavedWork.ts';
 
@@ -23,7 +26,7 @@ export async function openPage(onShown: () => void): Promise<void> {
   watchUnsavedWork();
   watchFileDrops();
   const isPlain = location.hash === '' && !isReload();
-  const opening = openAddress();
+  const opening = openAddress().catch(showOpeningFailure);
   // Not `hashchange`: going back between two visits of the plain page doesn't change the hash.
   addEventListener('popstate', async ({ state }) => {
     const { hash } = location;
@@ -41,8 +44,19 @@ export async function openPage(onShown: () => void): Promise<void> {
   onShown();
   frame?.keepLessonLayout();
   frame?.connectToParentPage();
-  void import('../lessons/firstTries.ts').then(({ watchFirstTries }) => watchFirstTries(pageStore));
-  (await import('./history/visits.ts')).watchVisits();
+  markPageOpened();
+  // Only some browsers fetch a failed file again.
+  const keepWork = (): Promise<unknown> => import('./work/keepWork.ts');
+  await keepWork()
+    .catch(keepWork)
+    .catch(() => pageStore.getState().fault ?? notifyLoadFailure());
+}
+
+/** The page starts all the same, because the user can go on in another area. */
+function showOpeningFailure(error: unknown): void {
+  if (!isLoadFailure(error)) throw error;
+  if (pageStore.getState().world === null) pageStore.setState({ fault: OPENING_FAILURE });
+  else notifyLoadFailure();
 }
 
 async function openAddress(): Promise<void> {

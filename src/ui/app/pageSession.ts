@@ -6,6 +6,7 @@ import { hasKeysForPage } from '../actions/pendingKeys.ts';
 import { prefersReducedMotion } from '../browser/useMedia.ts';
 import { loadTextsOfScenario } from '../firstVisit/texts.ts';
 import { selectIsGoalSolved } from '../lessons/solvedGoal.ts';
+import { jobDataFor } from '../session/jobData.ts';
 import { revealStep } from '../session/revealStep.ts';
 import { createSession } from '../session/session.ts';
 import { replaceUrlFragment } from '../store/saved/storage.ts';
@@ -13,9 +14,8 @@ import { pageStore } from '../store/store.ts';
 import { createBackgroundEngine } from '../workers/background.ts';
 import { createEngineConnection } from '../workers/remote.ts';
 
-/** Loads the data for a scenario's MapReduce job; null if there is no job. The module is imported lazily. */
-export const fetchJobData = (scenario: Scenario) =>
-  scenario.setup.job === null ? null : import('../session/jobData.ts').then(({ jobDataFor }) => jobDataFor(scenario));
+/** Loads the data for a scenario's MapReduce job; null if there is no job. */
+export const fetchJobData = (scenario: Scenario) => (scenario.setup.job === null ? null : jobDataFor(scenario));
 
 /** Whether a run may start playing by itself now. */
 export const mayAutoplay = (): boolean => !hasKeysForPage() && !prefersReducedMotion();

@@ -24,6 +24,7 @@ import {
   selectIsPresenting,
   selectLanguage,
   selectScreen,
+  selectShowsLoadingJob,
 } from '../store/selectors.ts';
 import { type DialogId, usePage } from '../store/store.ts';
 import { openDialog } from '../store/view.ts';
@@ -31,6 +32,7 @@ import { ErrorPage } from '../views/notices/ErrorPage.tsx';
 import { Notices } from '../views/notices/Notices.tsx';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
+import { LoadingCover } from '../widgets/LoadingCover.tsx';
 import { Overlay } from './Overlay.tsx';
 
 declare module 'react' {
@@ -87,6 +89,7 @@ function Page() {
   const area = usePage(selectArea);
   const isAskingWhy = usePage(selectIsAskingWhy);
   const isLoaded = usePage(selectIsLoaded);
+  const isLoadingJob = usePage(selectShowsLoadingJob);
   const isWhole = !usePage(selectHasPanels);
   const fullPageLink = isEmbedded && (
     <Overlay name={t`The link to the playground`}>
@@ -96,6 +99,7 @@ function Page() {
   return (
     <ErrorBoundary name={t`The page`}>
       <LiveRegion />
+      {isLoadingJob && <LoadingCover text={t`Loading the job…`} />}
       <div className={`page${phone ? ' phone' : ''}${isWhole ? ' whole' : ''}`}>
         {isPresenting || isEmbedded ? null : <TopBar phone={phone} />}
         {!isWhole && fullPageLink && <div className="embed-bar">{fullPageLink}</div>}

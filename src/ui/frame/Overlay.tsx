@@ -2,9 +2,7 @@
 // message in its place would be below the screen.
 import type { ReactElement, ReactNode } from 'react';
 import { t } from '../../translations/translate.ts';
-import { isLoadFailure } from '../lazy/lazyView.ts';
-import { loadFailedNotice, notify } from '../session/notices.ts';
-import { pageStore } from '../store/store.ts';
+import { isLoadFailure, notifyLoadFailure, viewFailureText } from '../session/loadFailure.ts';
 import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
 
 interface Props {
@@ -17,11 +15,8 @@ interface Props {
 export function Overlay({ name, onFailure, children }: Props): ReactElement {
   function report(error: unknown): void {
     onFailure?.();
-    const otherTexts = !isLoadFailure(error) && {
-      title: t`${name} couldn’t be shown`,
-      detail: t`Your run is safe. Only this part of the page has a problem.`,
-    };
-    notify(pageStore, { ...loadFailedNotice(), ...otherTexts });
+    if (isLoadFailure(error)) notifyLoadFailure();
+    else notifyLoadFailure(t`${name} couldn’t be shown`, viewFailureText(error));
   }
   return (
     <ErrorBoundary name={name} onError={report}>

@@ -14,9 +14,6 @@ export interface LazyView<Props> {
 /** The downloads that shown views wait for. A picture isn't saved before they end. */
 export const pendingViews = new Set<Promise<void>>();
 
-/** Whether an error is that of a failed `import()`. Browsers name the module, and Vite names its style sheet. */
-export const isLoadFailure = (error: unknown): boolean => /module|preload CSS/i.test(String(error));
-
 export function lazyView<Props extends object>(
   load: () => Promise<{ default: ComponentType<Props> }>,
 ): LazyView<Props> {

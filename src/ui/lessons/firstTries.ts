@@ -8,7 +8,7 @@ import { printUserCommand } from '../../scenario/print.ts';
 import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
-import { selectRewoundFrom } from './rewind.ts';
+import { selectRewoundFrom, stateAtStop } from './rewind.ts';
 import { currentLessonId } from './route.ts';
 
 export type OpenLesson = Pick<PageState, 'preset' | 'scenario' | 'isPreview'>;
@@ -62,6 +62,13 @@ function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null
   return stop.right === null ? null : { stop: stop.number, moves: null, ...right };
 }
 
+function findFirstTry(state: PageState): PageState['firstTry'] {
+  const stop = state.world?.director.stop;
+  const first = stop && stop.action.do !== 'stop' && tryAt(attemptAt(state), stop.number);
+  if (!first) return null;
+  return first.moves === null ? 'given up' : 'made';
+}
+
 /** A choice counts from the click on, because the run then shows what happens. */
 export function watchFirstTries(store: PageStore): void {
   /** The furthest stop that each branch has shown. A jump past a goal puts its solution on the branch. */
@@ -81,7 +88,13 @@ export function watchFirstTries(store: PageStore): void {
       store.setState({ lessonHelp: { stop, choice, hints: 0 } });
   }
 
-  record(store.getState());
+  function update(): void {
+    record(store.getState());
+    const firstTry = findFirstTry(stateAtStop(store.getState()));
+    if (firstTry !== store.getState().firstTry) store.setState({ firstTry });
+  }
+
+  update();
   store.subscribe((state, before) => {
     const isOtherLesson = state.scenario.script !== before.scenario.script;
     if (isOtherLesson) furthest.clear();
@@ -89,7 +102,7 @@ export function watchFirstTries(store: PageStore): void {
     if (isOtherLesson && !state.isPreview && state.lessonHelp !== NO_LESSON_HELP)
       return store.setState({ lessonHelp: NO_LESSON_HELP });
     const parts = (one: PageState) => [one.world?.director.stop, one.lessonHelp, one.hasArrived, one.rewoundFrom];
-    if (parts(state).some((part, i) => part !== parts(before)[i])) record(store.getState());
+    if (parts(state).some((part, i) => part !== parts(before)[i])) update();
   });
 }
 

@@ -79,11 +79,11 @@ export const commandIgnoredNotice = (reason: string): NewNotice => ({
   action: null,
 });
 
-export const loadFailedNotice = (): NewNotice => ({
-  tone: 'warning',
-  title: t`This part of the page can’t be loaded`,
-  detail: t`You may be offline, or the page may have been updated since you opened it. After a reload, your run is still there.`,
-  action: { label: t`Reload`, run: () => location.reload() },
+export const missingBookNotice = (loadAgain: () => void): NewNotice => ({
+  tone: 'error',
+  title: t`The book couldn’t be downloaded`,
+  detail: t`Check your connection, and try again. Some browsers need a reload for that.`,
+  action: { label: t`Try again`, run: loadAgain },
 });
 
 export const recordingEndNotice = (): NewNotice => ({

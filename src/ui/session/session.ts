@@ -21,6 +21,7 @@ import { nextHistory, type TextEdit, type TextHistory } from '../store/texts.ts'
 import { showArea } from '../store/view.ts';
 import type { EngineConnection } from '../workers/remote.ts';
 import { applyFrame } from './applyFrame.ts';
+import { lacksBook } from './jobData.ts';
 import { createNavigation } from './navigation.ts';
 import * as notices from './notices.ts';
 import { createPlayback } from './playback.ts';
@@ -112,7 +113,7 @@ export function createSession({
   function connectRecordings(source: RecordingSource) {
     recordings = source;
     function onOpened(): void {
-      loading = null; // an older run that still waits for its texts must not replace the recording
+      endLoading(); // an older run that still waits for its texts must not replace the recording
       losses = 0;
       setState(({ texts }) => ({ breakpoints: [], texts: nextHistory(texts), lastEdit: null }));
       onNewRun();
@@ -125,6 +126,11 @@ export function createSession({
   /** The MapReduce job data that was sent with the current scenario. */
   let data: JobData | null = null;
 
+  function endLoading(): void {
+    loading = null;
+    if (getState().isLoadingJob) setState({ isLoadingJob: false });
+  }
+
   /** Starts a new run. Resolves when its moment is shown. */
   async function load(scenario: Scenario, options: LoadOptions = {}): Promise<void> {
     const { preset = null, cursor = 'opening', autoplay = false, keepsUrl = false, isPreview = false } = options;
@@ -134,7 +140,11 @@ export function createSession({
     const runArea = isPreview || (countStops(scenario.script) > 0 && !isInPlay) ? 'learn' : 'play';
     pause();
     recordings?.cancel();
-    setState((state) => ({ notices: state.notices.filter(({ outlastsEdits }) => edit && outlastsEdits) }));
+    setState((state) => ({
+      notices: state.notices.filter(({ outlastsEdits }) => edit && outlastsEdits),
+      // An editor has its own status, and must stay usable.
+      isLoadingJob: scenario.setup.job !== null && !edit && !isPreview,
+    }));
     loading = mine;
     const asked = jobData(scenario);
     const texts = loadTexts(scenario);
@@ -147,7 +157,7 @@ export function createSession({
     const isReached = await ask(
       () => ({ type: 'load', scenario, cursor, ...budget, ...(newData && { data: newData }) }),
       (reply) => {
-        if (loading === mine) loading = null;
+        if (loading === mine) endLoading();
         if (reply.type !== 'frame') return requests.showOrRefuse(reply, t`Couldn’t load the scenario`);
         losses = 0;
         data = newData;
@@ -178,6 +188,8 @@ export function createSession({
         }));
         if (getState().selection && !selectSelectedNode(getState())) setState({ selection: null });
         if (!keepsUrl) onNewRun();
+        if (newData && lacksBook(scenario, newData))
+          notify(notices.missingBookNotice(() => void load(scenario, options)));
         // Start playing synchronously, so that no user input comes between the first frame and playback.
         if (playsAtOnce) play();
         return reply.reached;
@@ -310,6 +322,7 @@ export function createSession({
     );
 
   async function change(request: () => EngineRequest, onDone: () => void = () => {}): Promise<void> {
+    if (getState().isLoadingJob) return; // it was chosen for the run that the job replaces
     requests.begin();
     await ask(request, (reply) => {
       if (reply.type !== 'frame') {

@@ -158,6 +158,8 @@ export interface PageState extends RunStory {
   readonly undone: readonly UndoneCommand[];
   /** The engine has been working on one request for a while. */
   readonly busy: boolean;
+  /** A MapReduce job is about to replace the run. Its book can take seconds to download. */
+  readonly isLoadingJob: boolean;
   /** The latest linearizability verdict from the background worker. */
   readonly history: JudgedHistory | null;
   // ---- recordings of other people's Raft
@@ -206,6 +208,8 @@ export interface PageState extends RunStory {
   /** Build's open tab while the screen is `test`. */
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
+  /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
+  readonly firstTry: 'made' | 'given up' | null;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
   readonly rewoundFrom: {
     readonly world: World;
@@ -217,6 +221,8 @@ export interface PageState extends RunStory {
   /** The script that the user has edited last. */
   readonly draft: string | null;
   readonly texts: TextHistory;
+  /** The browser tab saves its runs for a reload: the code for that has started, and the storage works. */
+  readonly keepsRuns: boolean;
   readonly notices: readonly Notice[];
   readonly fault: FatalError | null;
   readonly dialog: DialogId | null;
@@ -261,6 +267,7 @@ export const createPageStore = () =>
         canUndo: false,
         undone: [],
         busy: false,
+        isLoadingJob: false,
         history: null,
         lastDebugScreen: { kind: 'debugStart' },
         recording: null,
@@ -288,9 +295,11 @@ export const createPageStore = () =>
         large: null,
         testTab: 'labs',
         lessonHelp: NO_LESSON_HELP,
+        firstTry: null,
         rewoundFrom: null,
         draft: null,
         texts: NO_TEXTS,
+        keepsRuns: false,
         notices: [],
         fault: null,
         dialog: null,

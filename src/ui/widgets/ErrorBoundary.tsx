@@ -1,6 +1,7 @@
 // A React error boundary. An error in one view doesn't blank the whole page.
 import { Component, type ErrorInfo, type ReactNode } from 'react';
 import { t } from '../../translations/translate.ts';
+import { viewFailureText } from '../session/loadFailure.ts';
 import { Button } from './Button.tsx';
 
 interface Props {
@@ -31,7 +32,7 @@ export class ErrorBoundary extends Component<Props, { readonly error: Error | nu
     return (
       <div className="fault" role="alert">
         <h2>{t`${this.props.name} couldn’t be shown`}</h2>
-        <p className="muted">{t`Your run is safe. Only this part of the page has a problem.`}</p>
+        <p className="muted">{viewFailureText(error)}</p>
         <p className="code faint">{error.message}</p>
         <div className="fault-actions">
           <Button className="solid" onClick={() => this.setState({ error: null })}>{t`Try again`}</Button>

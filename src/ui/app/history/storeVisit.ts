@@ -2,6 +2,8 @@
 
 import { encodeLink } from '../../../links/link.ts';
 import { encodeSheetLink } from '../../../links/sheetLink.ts';
+import { isReload } from '../../firstVisit/reader.ts';
+import { OPENING_FAILURE } from '../../session/loadFailure.ts';
 import type { StorageKey } from '../../store/saved/storage.ts';
 import {
   selectAnsweredQuestion,
@@ -50,4 +52,7 @@ function visitOf(state: PageState): Visit | null {
   };
 }
 
-export const storeVisit = (slot: StorageKey, state: PageState): void => writeVisit(slot, visitOf(state));
+export function storeVisit(slot: StorageKey, state: PageState): void {
+  // A visit that a failed download has kept from opening stays for the next reload.
+  if (state.fault !== OPENING_FAILURE || !isReload()) writeVisit(slot, visitOf(state));
+}

@@ -8,6 +8,7 @@ import { notify } from '../../session/notices.ts';
 import { areaHasRun } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import {
+  canStoreInTab,
   historyEntryNumber,
   markHistoryEntry,
   placeInHistory,
@@ -197,6 +198,7 @@ export function watchVisits(): void {
   entry = historyEntryNumber() ?? entry;
   if (historyEntryNumber() === null) markNewEntry('replaceState', true);
   watchLeaving();
+  pageStore.setState({ keepsRuns: canStoreInTab() });
   if (isEmbedded) return;
   updateAddress = watchAddressBar(mayUpdateAddress);
   addEventListener('pagehide', () => {

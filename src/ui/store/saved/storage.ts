@@ -93,6 +93,9 @@ export function writeStorage(slot: StorageKey, text: string | null): void {
   for (const watcher of watchers) watcher(key);
 }
 
+/** Whether the browser lets this tab store anything. Every tab that can has stored the number of its last entry. */
+export const canStoreInTab = (): boolean => readBrowserStorage(STORAGE_KEYS.lastEntry) !== null;
+
 /** Like `writeStorage`, but keeps the text only in memory and leaves the browser's storage unchanged. */
 export function writeMemoryOnly({ key }: StorageKey, text: string | null): void {
   unsaved.set(key, text);

@@ -1,4 +1,5 @@
 // Shows the lesson's current text, question or goal, and its navigation buttons.
+
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { countStops } from '../../../model/scenario/director.ts';
 import type { SolutionStep } from '../../../model/scenario/scenario.ts';
@@ -41,11 +42,14 @@ import {
 } from '../../store/selectors.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
+import { LoadingCover } from '../../widgets/LoadingCover.tsx';
 import { hideClippedSentences, Sentences } from '../../widgets/Sentences.tsx';
 import { GoalHints, QuestionChoices } from './Choices.tsx';
+import { GiveUp } from './GiveUp.tsx';
 import { LessonControls } from './LessonControls.tsx';
 import { LessonSentence } from './LessonSentence.tsx';
 import { PuzzleBody } from './lazyPuzzle.ts';
+import { StoryButton } from './story/StoryButton.tsx';
 import { useLessonEffects } from './useLessonEffects.ts';
 import { useLessonFocus } from './useLessonFocus.ts';
 import { useSituation } from './useSituation.ts';
@@ -54,10 +58,8 @@ import './lesson.css';
 const Happened = lazyView(() => import('./CurrentMilestone.tsx'));
 const Ending = lazyView(() => import('./LessonEnding.tsx'));
 const MeasurementOffer = lazyView(() => import('./MeasurementOffer.tsx'));
-const GiveUp = lazyView(() => import('./GiveUp.tsx'));
 const Reward = lazyView(() => import('./RewardCard.tsx'));
 const Story = lazyView(() => import('./story/LessonStory.tsx'));
-const StoryButton = lazyView(() => import('./story/StoryButton.tsx'));
 
 /** In virtual ms. A correct action usually reaches the goal within this time, so a restart isn't suggested earlier. */
 const GOAL_GRACE_MS = 600;
@@ -121,13 +123,16 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const isMissed = phase === 'act' && isOffTrack && !isInPuzzle && world.step > (stop?.step ?? 0);
   useAnnouncement(isMissed && t`The task isn’t done yet. You can go on, or press “Start again”.`);
   if (state.isOver && ending !== null) {
-    return <Ending kind={ending} />;
+    return <Ending kind={ending} fallback={<LoadingCover text={t`Loading…`} />} />;
   }
   if (isInPuzzle) {
     const goalText = (
-      <div className="lesson-body">
-        <LessonSentence text={text ?? ''} />
-      </div>
+      <>
+        <div className="lesson-body">
+          <LessonSentence text={text ?? ''} />
+        </div>
+        <LoadingCover text={t`Loading…`} />
+      </>
     );
     return (
       <>
@@ -171,7 +176,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
         )}
         {goal && phase === 'act' && <GoalHints hints={goal.hints.map((hint) => forDevice(scenarioText(hint)))} />}
         {isGraded && stop && stop.action.do !== 'stop' && phase !== 'left' && coming === null && (
-          <GiveUp stop={stop.number} isQuestion={!goal} />
+          <GiveUp isQuestion={!goal} />
         )}
         {goal && hasBroken && <Reward isOwn={hints <= goal.hints.length} />}
         {phase === 'act' && lastTry && stop && world.step > stop.step && (isOffTrack || !isPlainPicture(world)) && (

@@ -14,7 +14,7 @@ import { selectWorld } from '../../store/selectors.ts';
 import { pageStore, StoreContext, usePage } from '../../store/store.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { GoalHints } from './Choices.tsx';
-import GiveUp from './GiveUp.tsx';
+import { GiveUp } from './GiveUp.tsx';
 import { ScenePicture } from './LessonScene.tsx';
 import { LessonSentence } from './LessonSentence.tsx';
 import { PauseButton } from './PauseButton.tsx';
@@ -44,7 +44,7 @@ export function PuzzleBody({ world }: Props): ReactNode {
   }, [stop]);
   if (stop?.action.do !== 'goal' || !stop.action.puzzle) return null;
   const { text, hints, puzzle } = stop.action;
-  const giveUp = isGraded && <GiveUp stop={stop.number} isQuestion={false} />;
+  const giveUp = isGraded && <GiveUp isQuestion={false} />;
   return (
     <div className="lesson-body more-below puzzle" data-won={stop.isReached || undefined} ref={body}>
       {stop.isReached ? (

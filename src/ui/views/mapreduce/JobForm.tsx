@@ -5,10 +5,9 @@ import { JOB_LIMITS, JOB_NAMES, type JobName } from '../../../model/jobs/mapredu
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { JOB_TITLES } from '../../../wording/jobs/jobTitle.ts';
 import { exactSizeText, roundedSizeText } from '../../../wording/text/amounts.ts';
-import { session } from '../../app/pageSession.ts';
 import { useFilePicker } from '../../browser/useFilePicker.ts';
-import { addJobInputText, jobDataFor } from '../../session/jobData.ts';
-import { openDialog, openTab } from '../../store/view.ts';
+import { addJobInputText } from '../../session/jobData.ts';
+import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { SeedButton } from '../../widgets/SeedButton.tsx';
@@ -23,8 +22,8 @@ import {
   type JobFormErrors,
   parseJobDraft,
   reducesOf,
-  withSpeedFor,
 } from './jobDraft.ts';
+import { useJobStart } from './useJobStart.ts';
 import './jobForm.css';
 
 /** The last values entered. The form opens with these values again. */
@@ -35,23 +34,30 @@ export default function JobForm() {
   const [tried, setTried] = useState(false);
   const read = parseJobDraft(draft);
   const errors = read.ok || !tried ? {} : read.errors;
-  const set = (change: Partial<JobDraft>) =>
+  const job = useJobStart();
+  const set = (change: Partial<JobDraft>) => {
+    job.cancel(); // the job that is loading wouldn't be the one in the form
     setDraft((old) => {
       lastDraft = { ...old, ...change };
       return lastDraft;
     });
+  };
   const close = () => openDialog(null);
   const start = async () => {
     setTried(true);
-    if (!read.ok) return;
+    if (!read.ok || job.status === 'loading') return;
     if (draft.source === 'own' && draft.own) addJobInputText(draft.own.name, draft.own.text);
-    close();
-    const { scenario } = read;
-    const sizes = scenario.setup.job && (await session.taskSizes(scenario.setup.job, await jobDataFor(scenario)));
-    openTab('mapreduce');
-    await session.load(sizes ? withSpeedFor(scenario, sizes) : scenario, { autoplay: true });
+    await job.start(read.scenario);
   };
-  const isTooLargeForLink = draft.source === 'own' && draft.own !== null && !fitsIntoScenario(draft.own);
+  function message(): string {
+    if (!read.ok && tried) return t`Fix the errors above first.`;
+    if (job.status === 'loading') return t`Loading the job…`;
+    if (job.status === 'failed') return t`The book couldn’t be downloaded. Try again, or choose another input.`;
+    const isTooLargeForLink = draft.source === 'own' && draft.own !== null && !fitsIntoScenario(draft.own);
+    return isTooLargeForLink
+      ? t`Links to this run don’t include your text. People who open one need the same file.`
+      : '';
+  }
   return (
     <Dialog
       title={t`Start a MapReduce job`}
@@ -60,16 +66,12 @@ export default function JobForm() {
       foot={
         <>
           <p className="job-form-message" role="status">
-            {!read.ok && tried
-              ? t`Fix the errors above first.`
-              : isTooLargeForLink
-                ? t`Links to this run don’t include your text. People who open one need the same file.`
-                : ''}
+            {message()}
           </p>
           <Button onClick={close}>{t`Cancel`}</Button>
           <Button
             className="solid"
-            aria-disabled={!read.ok && tried}
+            aria-disabled={(!read.ok && tried) || job.status === 'loading'}
             onClick={() => void start()}
           >{t`Start job`}</Button>
         </>

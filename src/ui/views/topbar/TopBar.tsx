@@ -110,6 +110,8 @@ function AreaButton({ area }: { readonly area: AreaId }) {
 export function ScenarioButton() {
   const { title } = usePage(selectScenario);
   const isLoaded = usePage(selectIsLoaded);
+  // A link may yet open in another area, which has other buttons here.
+  const isAreaUnknown = usePage(({ world, fault, isLoadingJob }) => !world && !fault && !isLoadingJob);
   const name = title !== '' ? scenarioText(title) : isLoaded ? t`Untitled` : '…';
   const buttonContent = (
     <>
@@ -119,7 +121,13 @@ export function ScenarioButton() {
       <ChevronDown aria-hidden />
     </>
   );
-  return <LazyMenu menu={ScenarioMenu} className="button bare title-button scenario-button" content={buttonContent} />;
+  return (
+    <LazyMenu
+      menu={ScenarioMenu}
+      className={`button bare title-button scenario-button${isAreaUnknown ? ' reserved' : ''}`}
+      content={buttonContent}
+    />
+  );
 }
 
 /** The logo: three servers on a ring, one of them the leader. */

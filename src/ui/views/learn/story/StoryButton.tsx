@@ -6,7 +6,7 @@ import { endRewind } from '../../../lessons/rewind.ts';
 import { usePage } from '../../../store/store.ts';
 import { Button } from '../../../widgets/Button.tsx';
 import { selectHasOnlyActions, storyTitle } from '../../../widgets/story/storyAtStop.ts';
-import './lessonStory.css';
+import './storyButton.css';
 
 interface Props {
   readonly isOpen: boolean;
@@ -15,7 +15,7 @@ interface Props {
   readonly onToggle: () => void;
 }
 
-export default function StoryButton({ isOpen, isNeeded, onToggle }: Props): ReactNode {
+export function StoryButton({ isOpen, isNeeded, onToggle }: Props): ReactNode {
   const hasOnlyActions = usePage(selectHasOnlyActions);
   function toggle(): void {
     // The text must not come back beside the picture of another moment.

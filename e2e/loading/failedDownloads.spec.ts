@@ -1,0 +1,132 @@
+// Fails each file of three journeys in turn. The user does what the page still allows, and none of that may be lost.
+import type { Locator, Page } from '@playwright/test';
+import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
+import { decodeLink } from '../../src/links/link.ts';
+import { expectStop } from '../support/firstLesson.ts';
+import { expect, playgroundOn, test } from '../support/fixtures.ts';
+import { homeworkAt, storedStop, storedTries } from '../support/storedWork.ts';
+
+const PHONE = { tag: '@phone-only' };
+
+interface Journey {
+  readonly address: string;
+  control(page: Page): Locator;
+  /** Waits until the page has taken the press on that control. */
+  isDone(page: Page): Promise<void>;
+  isStored(page: Page): Promise<void>;
+}
+
+const JOURNEYS: Record<string, Journey> = {
+  'the first lesson': {
+    address: './',
+    control: (page) => page.locator('#root [data-role=leader]'),
+    isDone: (page) => expectStop(page, 2),
+    isStored: (page) => expect.poll(() => storedStop(page)).toBe(2),
+  },
+  homework: {
+    address: `./${homeworkAt(LESSON_TEXT, 2)}`,
+    control: (page) => page.locator('.lesson-choices button').first(),
+    isDone: (page) => expect(page.locator('.lesson-kind')).toHaveText('Right!'),
+    isStored: (page) => expect.poll(() => storedTries(page)).toMatchObject([{ stop: 2, choice: 1 }]),
+  },
+  Play: {
+    address: './?area=play',
+    control: (page) => page.getByRole('button', { name: 'Write', exact: true }),
+    isDone: (page) => expect(page.locator('#root')).not.toHaveAttribute('data-step', '0'),
+    async isStored(page) {
+      await leave(page);
+      const { link = '' } = await page.evaluate(() => JSON.parse(sessionStorage['raft-playground.visit.0'] ?? '{}'));
+      const decoded = decodeLink(link);
+      expect(decoded.ok && decoded.link.text).toContain('put x 1');
+    },
+  },
+};
+
+/** Goes to a document of the same origin without any code. */
+const leave = (page: Page) => page.goto('./THIRD-PARTY-NOTICES.txt');
+
+const reloadButton = (page: Page): Locator => page.getByRole('button', { name: /^Reload/ }).first();
+
+/** Fails a file until the next reload, because Firefox doesn't fetch a module again. A worker's file fails only once. */
+async function failFile(page: Page, file: string): Promise<() => Promise<void>> {
+  await page.route(file, (route) => route.abort(), /\/(thread|code)-/.test(file) ? { times: 1 } : {});
+  return async () => {
+    await page.unroute(file);
+    await page.reload();
+  };
+}
+
+/** Presses a control as soon as it's there. Returns false if the page offers a reload in its place. */
+async function pressIfPossible(page: Page, control: Locator): Promise<boolean> {
+  await expect(control.or(reloadButton(page)).first()).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  if (!(await control.isVisible())) return false;
+  await control.press('Enter'); // without its style sheet, another element may cover it
+  return true;
+}
+
+for (const [name, { address, control, isDone, isStored }] of Object.entries(JOURNEYS)) {
+  test(`${name} is kept, whichever file fails`, PHONE, async ({ page }) => {
+    test.slow();
+    const files = new Set<string>();
+    page.on('request', (request) => /\/assets\/.*\.(js|css)$/.test(request.url()) && files.add(request.url()));
+    await page.goto(address);
+    await pressIfPossible(page, control(page));
+    await isDone(page);
+    expect(files.size).toBeGreaterThan(15);
+    for (const file of files) {
+      await test.step(file, async () => {
+        await leave(page);
+        await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
+        const reload = await failFile(page, file);
+        await page.goto(address, { waitUntil: 'load' });
+        if (!(await pressIfPossible(page, control(page)))) {
+          await reload();
+          await control(page).click();
+        }
+        await isDone(page);
+        await isStored(page);
+        await page.unroute(file);
+      });
+    }
+  });
+}
+
+const KEEPING_FILES = '**/assets/{permalink,visits}-*.js';
+
+test('without the code that keeps runs, the page says so, and keeps Play’s run once it opens', async ({ page }) => {
+  const playground = playgroundOn(page);
+  await failFile(page, KEEPING_FILES);
+  await page.goto('./');
+  await expect(page.getByText('Your own moves in this run aren’t being kept yet')).toBeVisible();
+  await playground.area('Play');
+  await expect(page.locator('.area[aria-current]')).toHaveText('Learn');
+  await expect(reloadButton(page)).toBeVisible();
+  await page.unrouteAll();
+  await playground.area('Play');
+  // An older Chromium doesn't fetch the file again.
+  await expect(playground.tool('Write').or(reloadButton(page)).first()).toBeVisible();
+  if (await reloadButton(page).isVisible()) await page.reload();
+  await playground.tool('Write').click();
+  await expect(playground.story).toContainText('put x 1');
+  await page.reload();
+  await expect(playground.story).toContainText('put x 1');
+});
+
+test('a run outlasts a reload in which a download fails', async ({ page }) => {
+  const playground = playgroundOn(page);
+  await page.goto('./?area=play');
+  await playground.tool('Write').click();
+  await playground.play();
+  await expect(playground.story).toContainText('put x 1');
+  // The preload and the first import fail, and a later import may succeed.
+  await page.route(KEEPING_FILES, async (route) =>
+    (await page.locator('main.fault').isVisible()) ? route.continue() : route.abort(),
+  );
+  await page.reload();
+  await expect(page.locator('main.fault')).toContainText('can’t be loaded');
+  await page.waitForLoadState('networkidle');
+  await page.unrouteAll();
+  await reloadButton(page).click();
+  await expect(playground.story).toContainText('put x 1');
+});
