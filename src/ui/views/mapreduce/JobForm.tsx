@@ -52,7 +52,8 @@ export default function JobForm() {
   function message(): string {
     if (!read.ok && tried) return t`Fix the errors above first.`;
     if (job.status === 'loading') return t`Loading the job…`;
-    if (job.status === 'failed') return t`The book couldn’t be downloaded. Try again, or choose another input.`;
+    if (job.status === 'failed')
+      return t`The book couldn’t be downloaded. Try again. Some browsers need a reload, which empties this form.`;
     const isTooLargeForLink = draft.source === 'own' && draft.own !== null && !fitsIntoScenario(draft.own);
     return isTooLargeForLink
       ? t`Links to this run don’t include your text. People who open one need the same file.`
