@@ -144,26 +144,28 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     (episode.request?.clerk === null
       ? episode.request.done.commit !== undefined
       : episode.actions.every((one) => isSmall(one) && answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
-  const hasAnswerBelow = (actions: readonly Action[]): boolean =>
-    actions.map(answerTo).some((answer) => answer !== undefined && isLateAnswer(answer));
+  const countAnswersBelow = (actions: readonly Action[]): number =>
+    actions.map(answerTo).filter((answer) => answer !== undefined && isLateAnswer(answer)).length;
   // A series has one remark, so requests that are answered below don't join those that were answered at once.
   const kindOf = (episode: Episode): string | null => {
     if (isRandom(episode)) return 'random';
-    return isPlain(episode) ? `${episode.actions[0]?.command.type} ${hasAnswerBelow(episode.actions)}` : null;
+    return isPlain(episode) ? `${episode.actions[0]?.command.type} ${countAnswersBelow(episode.actions) > 0}` : null;
   };
 
   /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
   function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {
     const [answer, ...others] = actions.map(answerTo);
     const ops = actions.map(({ op }) => op).filter(isClientOp);
-    const isBelow = hasAnswerBelow(actions);
+    const below = countAnswersBelow(actions);
     if (ops.some((op) => isAwaited(world, op))) {
       const answered = ops.filter((op) => isAnswered(world, op)).length;
-      if (isBelow) return t`${answered} of ${ops.length} answered, see below`;
+      if (below > 0 && below < answered) return t`${answered} of ${ops.length} answered, partly below`;
+      if (below > 0) return t`${answered} of ${ops.length} answered, see below`;
       return answered === 0 ? t`no answer yet` : t`${answered} of ${ops.length} answered`;
     }
     if (!answer || others.includes(undefined)) return '';
-    if (isBelow) return t`answered below`;
+    const here = ops.length - below;
+    if (below > 0) return here > 0 ? t`${here} answered here, ${below} below` : t`answered below`;
     const hasLine = (told: Answer | undefined): boolean =>
       told !== undefined && (hasAllLines || told.kind === 'retried');
     if ([answer, ...others].every(hasLine)) return '';

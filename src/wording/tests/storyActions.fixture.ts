@@ -117,8 +117,14 @@ function isRemarkTrue(
   }
   const answered = results.filter(Boolean).length;
   if (remark === 'no answer yet') return waits && answered === 0;
-  if (remark.endsWith(' below') && !ops.some((op) => hasAnswer([...rows, ...(below ?? [])], op, world, true)))
-    return false;
+  const withLine = ops.filter((op) => hasAnswer([...rows, ...(below ?? [])], op, world, true)).length;
+  if (remark.endsWith(' below') && withLine === 0) return false;
+  if (/(see|answered) below$/.test(remark) && withLine < answered) return false;
+  const [, here, later = 0] = /^(\d+) answered here, (\d+) below$/.exec(remark)?.map(Number) ?? [];
+  if (here) {
+    const inLaterBlocks = ops.filter((op) => hasAnswer(below ?? [], op, world, false)).length;
+    return areAnswered && here + later === ops.length && inLaterBlocks <= later && later <= withLine;
+  }
   if (/^\d+ of /.test(remark))
     return waits && answered > 0 && remark.startsWith(`${answered} of ${ops.length} answered`);
   if (remark === '') return areAnswered ? ops.every((op) => hasAnswer(rows, op, world, true)) : !waits || !below;

@@ -147,6 +147,8 @@ export function judgeAnswers({ source, actions }: Run): { problems: string[]; ne
       const own = rowOfAction(call.step);
       const line = rows.findIndex((row, i) => i > own && hasAnswer([row], op, world, false));
       const counted = rows.findIndex((row, i) => i > own && hasAnswer([row], op, world, true));
+      if (counted < 0 && /(see|answered) below$/.test(rows[own]!.remark ?? ''))
+        problems.push(`${name} isn’t answered below`);
       const exact = givesAnswer(rows[own]!) ? own : line;
       const place = exact < 0 ? counted : exact;
       if (needed && place < rowOfAction(needed.step))

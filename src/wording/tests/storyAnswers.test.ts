@@ -96,7 +96,7 @@ it('points below from a partly answered group, and from no request that was answ
   ).toMatchInlineSnapshot(`
     [
       "c1 sent “get x”. [x doesn’t exist]",
-      "c1 sent 12 writes. [answered below]",
+      "c1 sent 12 writes. [1 answered here, 11 below]",
       "The scenario crashed n2.",
       "- c1 got 11 answers to earlier requests.",
     ]
@@ -107,7 +107,7 @@ it('shows a late answer under random faults that are folded into one line', () =
   const script = '@300 repeat 3 { call c1 put x 1 }\nnemesis crash restart every 60..70 until 700\n@2900 crash n2';
   expect(told(script).slice(0, -2)).toMatchInlineSnapshot(`
     [
-      "c1 sent 3 writes. [answered below]",
+      "c1 sent 3 writes. [1 answered here, 2 below]",
       "The scenario started random faults.",
       "- Leader n1 could reach every voter.",
       "7 random faults and repairs happened.",
@@ -136,4 +136,21 @@ it('counts many late answers in one line, below the election that they needed', 
     expect.stringMatching(/got \d+ answers/),
   ]);
   expect(told(`${writes}\nnemesis crash restart every 60..70 until 1500\n@2900 crash n2`).length).toBeLessThan(12);
+});
+
+it('counts late answers at the last of them, so below a retried answer that came between', () => {
+  const writes = '@300 repeat 10 { call c1 put x 1 }; repeat 3 { call c2 put y 1 }';
+  const run = sourceAt(`nodes 5 clerks 2 seed 1001\ntimeout n1\nawait applied 1 on 5\n${writes}\n@420 crash n1`, 3000);
+  expect(wholeStory(run).filter((row) => row.startsWith('- c1'))).toEqual([
+    expect.stringMatching(/again/),
+    '- c1 and c2 got 9 answers to earlier requests.',
+  ]);
+});
+
+it('shows that the majority’s write was answered before the repair', () => {
+  const split = '@600 partition n1, n2, c1 | n3, n4, n5, c2\n@1100 call c1 put x 1\n@1130 call c2 put x 2';
+  expect(told(`${split}\n@1800 heal`)).toContain('c1 and c2 sent 2 writes. [1 answered here, 1 below]');
+  expect(told(`${split}; call c1 put x 3\n@1800 heal\nawait answer c1 = ok\npause c1`)).toContain(
+    'c1 and c2 sent 3 writes. [2 of 3 answered, partly below]',
+  );
 });
