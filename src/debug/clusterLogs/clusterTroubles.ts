@@ -84,6 +84,14 @@ export const LINK_ERROR_TEXTS: Readonly<Record<LinkError, Readonly<Record<'label
     },
   };
 
+/** The problems whose advice touches a member's data. In a mixed excerpt, their line may be another member's. */
+export const DATA_PROBLEMS: readonly MemberProblemCode[] = [
+  'removed',
+  'log-lost',
+  'damaged-data',
+  'already-bootstrapped',
+];
+
 /** For each problem: a sentence that begins with the member, and what to check. */
 export const PROBLEM_TEXTS: Readonly<Record<MemberProblemCode, readonly [(who: string) => string, Untranslated]>> = {
   removed: [

@@ -3,6 +3,7 @@
 import { groupBy } from '../../model/base/groupBy.ts';
 import { portOf } from './addresses.ts';
 import { type EvidenceLine, findElectionCause } from './causes.ts';
+import { markDowntime } from './downtime.ts';
 import { type MergedElection, mergeElections } from './elections.ts';
 import { addImpliedLeaders } from './impliedLeaders.ts';
 import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from './logEvent.ts';
@@ -148,12 +149,13 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
     ...[...mixed].map((file) => ({ code: 'mixed', file }) as const),
     ...files.filter(({ isCut }) => isCut).map(({ name }) => ({ code: 'cut-file', file: name }) as const),
   ];
+  const status = clusterStatus(system, members, events, elections);
   return {
     system,
     id: clusterIdIn(written),
     files: files.map(({ name }) => name),
     members,
-    status: clusterStatus(system, members, events, elections),
+    status: { ...status, periods: markDowntime(status.periods, events, files, members.length) },
     elections: elections.map((election) => toLoggedElection(election, system, size)),
     remarks,
   };

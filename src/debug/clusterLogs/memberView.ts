@@ -70,7 +70,7 @@ const LEADERLESS: ReadonlySet<LogEventKind> = new Set([
   'no-majority',
   'no-leader',
 ]);
-const WITH_LEADER: ReadonlySet<LogEventKind> = new Set(['leads', 'follows', 'has-leader', 'gains-leadership']);
+export const WITH_LEADER: ReadonlySet<LogEventKind> = new Set(['leads', 'follows', 'has-leader', 'gains-leadership']);
 /** After these, a member has no leader, but may find one at once. hashicorp/raft doesn't log that. */
 const UNSURE: ReadonlySet<LogEventKind> = new Set(['starts', 'steps-down', 'hears-term', 'loses-leadership']);
 
@@ -151,6 +151,16 @@ export const NO_ROLE: Role = { role: 'unknown', leader: null, term: null, leader
 const afterLast = (events: readonly LogEvent[], test: (event: LogEvent) => boolean) =>
   events.slice(events.findLastIndex(test) + 1);
 
+const hadLeader = ({ kind, peer }: LogEvent): boolean => WITH_LEADER.has(kind) || (kind === 'times-out' && !!peer);
+
+/** If all lines have the same time, or none, the newest may be the first. */
+const isOrderKnown = (events: readonly LogEvent[]): boolean =>
+  new Set(events.flatMap(({ time }) => time?.ms ?? [])).size > 1;
+
+/** Ignores a leader that is known only by its message, because that message may be the cause of a panic. */
+const sinceAnnouncedLeader = (events: readonly LogEvent[]): LogEvent[] =>
+  afterLast(events, (event) => hadLeader(event) && !(event.kind === 'follows' && event.leader));
+
 const peersIn = (events: readonly LogEvent[], kind: LogEventKind) =>
   new Set(events.flatMap((event) => (event.kind === kind && event.peer ? [event.peer] : [])));
 
@@ -183,7 +193,7 @@ export function memberView(
   const isStale = (event: LogEvent | undefined) => (msBetween(event, running.at(-1)) ?? 0) > STALE_MS;
   const end = running.findLast(({ kind, time }) => time && kind !== 'unrecognised');
   const isRecent = (event: LogEvent) => (msBetween(event, end) ?? 0) <= RECENT_MS && !isStale(event);
-  const sinceLeader = afterLast(running, ({ kind, peer }) => WITH_LEADER.has(kind) || (kind === 'times-out' && !!peer));
+  const sinceLeader = afterLast(running, hadLeader);
   // The library logs only once that it can't stand, and Vault that it's sealed.
   const stillHolds = (event: LogEvent) =>
     event.problem === 'sealed'
@@ -201,7 +211,12 @@ export function memberView(
   const links = brokenLinks(system, member, running, isRecent);
   const own = problems(
     member,
-    [...recent.filter(({ problem }) => problem !== 'quota-full'), ...(alarm ? [alarm] : [])],
+    [
+      ...(isOrderKnown(running) ? recent : sinceAnnouncedLeader(running)).filter(
+        ({ problem }) => problem !== 'quota-full',
+      ),
+      ...(alarm ? [alarm] : []),
+    ],
     role,
     freshConfiguration,
   );

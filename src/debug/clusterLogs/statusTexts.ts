@@ -2,7 +2,7 @@
 import { groupBy } from '../../model/base/groupBy.ts';
 import { t } from '../../translations/translate.ts';
 import { andList, orList, plural, sentences } from '../../wording/text/richText.ts';
-import { LINK_ERROR_TEXTS, PROBLEM_TEXTS, REFUSAL_TEXTS, SLOWNESS_TEXTS } from './clusterTroubles.ts';
+import { DATA_PROBLEMS, LINK_ERROR_TEXTS, PROBLEM_TEXTS, REFUSAL_TEXTS, SLOWNESS_TEXTS } from './clusterTroubles.ts';
 import type {
   BrokenLink,
   LoggedCluster,
@@ -112,6 +112,10 @@ function problemTexts(cluster: LoggedCluster, { member, problem, error }: Proble
   const voters = cluster.status.configurations.find((one) => one.member === member)?.voters ?? [];
   if (problem === 'address-changed')
     return [sentences(text(who), t`The voters in it are at ${andList(voters)}.`), t(check)];
+  if (DATA_PROBLEMS.includes(problem)) {
+    const confirm = t`First confirm that it’s the right member: find the line that reports this in its own log, on its machine.`;
+    return [text(who), sentences(confirm, t(check))];
+  }
   if (!error || (problem !== 'cannot-join' && problem !== 'rpc-failed')) return [text(who), t(check)];
   const why = t(LINK_ERROR_TEXTS[error].why);
   return [

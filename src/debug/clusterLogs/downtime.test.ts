@@ -1,0 +1,81 @@
+// No leader is drawn while all members may have been dead. Times are in seconds.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { analyzeLogLines, sampleLogLines } from './logs.fixture.ts';
+
+const [A, B, C] = ['a', 'b', 'c'].map((letter) => letter.repeat(16)) as [string, string, string];
+const ZERO_MS = Date.UTC(2030, 0, 1, 10);
+const line = (s: number, text: string) =>
+  `${new Date(ZERO_MS + s * 1000).toISOString().replace('T', ' ').slice(0, -1)} I | ${text}`;
+const routine = (s: number) => line(s, 'mvcc: finished scheduled compaction');
+const banner = (s: number) => [
+  line(s - 0.5, 'pkg/flags: recognized a variable'),
+  line(s, 'etcdmain: etcd Version: 3.4.23'),
+];
+const starts = (s: number, id: string) => line(s, `raft: newRaft ${id} [peers: [], term: 2, commit: 4, applied: 0]`);
+const elected = (s: number, id: string, term: number) =>
+  line(
+    s,
+    id === A
+      ? `raft: ${A} became leader at term ${term}`
+      : `raft: raft.node: ${id} elected leader ${A} at term ${term}`,
+  );
+const restarted = (id: string, last: number, start: number, bootS = 1) => [
+  elected(0, id, 2),
+  routine(last),
+  ...banner(start - bootS),
+  starts(start, id),
+  elected(18_100, id, 3),
+];
+
+const periods = (files: string[][]) => analyzeLogLines(files)[0]!.status.periods;
+const timesOfTerm2 = (...files: string[][]) =>
+  periods(files)
+    .filter(({ term }) => term === 2)
+    .map(({ from, to }) => [from, to].map(({ ms }) => (ms - ZERO_MS) / 1000));
+
+it('ends a leader’s period at the last line before a power cut, however the logs are saved', () => {
+  const member = fc.tuple(fc.integer({ min: 1, max: 17_000 }), fc.integer({ min: 18_000, max: 18_050 }), fc.nat(300));
+  const property = fc.property(fc.tuple(member, member, member), (times) => {
+    const logs = [A, B, C].map((id, i) => restarted(id, ...times[i]!));
+    const prefixed = logs.flatMap((log, i) => log.map((text) => `etcd-${i}  | ${text}`));
+    const rotated = logs.flatMap((log) => [log.slice(0, 2), log.slice(2)]);
+    for (const files of [logs, logs.map((log) => log.toReversed()), [prefixed], [logs.flat()], rotated])
+      expect(timesOfTerm2(...files)).toEqual([[0, Math.max(...times.map(([last]) => last))]]);
+    expect(periods(logs)[1]?.leadership).toBe('unknown');
+  });
+  fc.assert(property, { numRuns: 25 });
+});
+
+it('changes nothing if one member runs through, but a log that just ends doesn’t show that', () => {
+  const others = [restarted(A, 50, 18_000), restarted(B, 60, 18_000)];
+  const quiet = [elected(0, C, 2), routine(19_000)];
+  expect(timesOfTerm2(...others, quiet)).toEqual([[0, 18_000]]);
+  expect(timesOfTerm2(...others, quiet.toReversed())).toEqual([[0, 18_000]]);
+  expect(timesOfTerm2(...others, [elected(0, C, 2), routine(70)])).toEqual([[0, 70]]);
+  // This member's new process fails before its Raft starts.
+  expect(timesOfTerm2(...others, [elected(0, C, 2), ...banner(17_999), routine(19_000)])).toEqual([[0, 60]]);
+});
+
+it('goes on with a leader that a follower finds again', () => {
+  const log = [elected(0, B, 2), routine(10), routine(499), starts(500, B), elected(501, B, 2), routine(600)];
+  expect(timesOfTerm2(log)).toEqual([
+    [0, 10],
+    [500, 600],
+  ]);
+});
+
+it('doesn’t take another program’s line for a member’s', () => {
+  const log = restarted(A, 50, 18_000).map((text) => `etcd-1  | ${text}`);
+  expect(timesOfTerm2(log.toSpliced(2, 0, `cron-1  | ${routine(9000)}`))).toEqual([[0, 50]]);
+});
+
+it('knows from a winner’s votes that a silent follower of hashicorp/raft has run', () => {
+  const logs = sampleLogLines('hashicorp-text');
+  const seconds = (files: string[][], wanted: number) => {
+    const { from, to } = periods(files).find(({ term }) => term === wanted)!;
+    return Math.round((to.ms - from.ms) / 1000);
+  };
+  // Only the leader, m2, was restarted after term 7, and all members after term 11.
+  expect([seconds(logs, 7), seconds(logs.slice(1), 7), seconds(logs, 11)]).toEqual([36, 0, 0]);
+});

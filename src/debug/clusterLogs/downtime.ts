@@ -1,0 +1,165 @@
+// Finds the times in which all members with a log may have been dead, as in a power cut. A killed member logs nothing,
+// so only its next start shows that it was gone.
+
+import { groupBy } from '../../model/base/groupBy.ts';
+import type { LogEvent, LogEventKind } from './logEvent.ts';
+import type { ClusterLogFile } from './logFile.ts';
+import { withYear } from './logTime.ts';
+import { WITH_LEADER } from './memberView.ts';
+import type { LeaderPeriod, LogTime, MemberId } from './report.ts';
+import { unwrapLogLine } from './unwrapLine.ts';
+
+type MemberEvents = ReadonlyMap<MemberId, readonly LogEvent[]>;
+type Interval = Pick<LeaderPeriod, 'from' | 'to'>;
+type TimedLine = Pick<LogEvent, 'kind' | 'text'> & { readonly time: LogTime };
+
+/** Matches a line that etcd, Consul or Nomad logs as its process begins. */
+const BANNER = /etcd Version: |"Running: "|starting an etcd server|==> Starting \w+ agent/;
+/** How long a new process may have been logging before its banner, or without one, before its Raft starts. */
+const BEFORE_BANNER_MS = 1000;
+const BEFORE_RAFT_MS = 60_000;
+/** A process may log these before its Raft runs. */
+const STARTUP_KINDS: ReadonlySet<LogEventKind> = new Set([
+  'unrecognised',
+  'names',
+  'label',
+  'configuration',
+  'problem',
+  'no-leader',
+  'starts-sealed',
+  'unsealed',
+  'joined',
+]);
+const EARLIEST: LogTime = { text: '', ms: -Infinity };
+const LATEST: LogTime = { text: '', ms: Infinity };
+
+const isBanner = ({ kind, text }: LogEvent | TimedLine): boolean => kind === 'starts-sealed' || BANNER.test(text);
+const isStart = (line: LogEvent | TimedLine): boolean => line.kind === 'starts' || isBanner(line);
+
+/** Returns each member's lines by time. An unknown line is of the same writer as the last known one with its prefix. */
+function timedLines(logs: MemberEvents, files: readonly ClusterLogFile[]): TimedLine[][] {
+  const members = [...logs.values()].map((events) => ({
+    events,
+    lines: events.filter((event): event is LogEvent & TimedLine => event.time !== null) as TimedLine[],
+  }));
+  const known = members.flatMap(({ events, lines }) => events.map((event) => ({ event, lines })));
+  const knownByFile = groupBy(known, ({ event }) => event.file);
+  for (const { name, texts } of files) {
+    const own = (knownByFile.get(name) ?? []).toSorted((a, b) => b.event.line - a.event.line);
+    const byLine = new Map(own.map((entry) => [entry.event.line, entry]));
+    // It begins with each prefix's first known line, and then follows the file.
+    const bySource = new Map(own.map((entry) => [unwrapLogLine(texts[entry.event.line - 1] ?? '').source, entry]));
+    for (const [i, raw] of texts.entries()) {
+      const { source, text, time } = unwrapLogLine(raw);
+      const entry = byLine.get(i + 1);
+      const writer = bySource.get(source);
+      if (entry) bySource.set(source, entry);
+      else if (writer && time)
+        writer.lines.push({ kind: 'unrecognised', text, time: withYear(time, (writer.event.time ?? time).ms) });
+    }
+  }
+  return members.map(({ lines }) => lines.sort((a, b) => a.time.ms - b.time.ms));
+}
+
+/** `lines` end with the first sign of a start. The old process wrote those before the longest pause that ends near it. */
+function endOfOldProcess(lines: readonly TimedLine[], lastRunning: LogTime): LogTime {
+  const start = lines.at(-1) as TimedLine;
+  const sinceMs = start.time.ms - (isBanner(start) ? BEFORE_BANNER_MS : BEFORE_RAFT_MS);
+  const length = ({ from, to }: Interval): number => to.ms - from.ms;
+  return lines
+    .map(({ time }, i) => ({ from: lines[i - 1]?.time ?? lastRunning, to: time }))
+    .filter(({ to }) => to.ms >= sinceMs)
+    .reduce((longest, pause) => (length(pause) > length(longest) ? pause : longest)).from;
+}
+
+/** Returns the times from a process's last line until the Raft of a later one runs. */
+function findRestarts(lines: readonly TimedLine[]): Interval[] {
+  const restarts: Interval[] = [];
+  let lastRunning = -1;
+  let from: LogTime | null = null;
+  for (const [i, line] of lines.entries()) {
+    if (isStart(line))
+      from ??= endOfOldProcess(lines.slice(lastRunning + 1, i + 1), lines[lastRunning]?.time ?? EARLIEST);
+    if (STARTUP_KINDS.has(line.kind)) continue;
+    if (from) restarts.push({ from, to: line.time });
+    from = null;
+    lastRunning = i;
+  }
+  return from ? [...restarts, { from, to: LATEST }] : restarts;
+}
+
+const byStart = (a: Interval, b: Interval): number => a.from.ms - b.from.ms;
+const overlap = (a: Interval, b: Interval): boolean => a.from.ms < b.to.ms && b.from.ms < a.to.ms;
+const contains = ({ from, to }: Interval, { ms }: LogTime): boolean => from.ms <= ms && ms <= to.ms;
+
+/** Returns the parts of `whole` that lie in none of `cuts`. */
+function subtract(whole: Interval, cuts: readonly Interval[]): Interval[] {
+  const parts: Interval[] = [];
+  let { from } = whole;
+  for (const cut of cuts.filter((other) => overlap(whole, other)).sort(byStart)) {
+    parts.push({ from, to: cut.from });
+    if (cut.to.ms > from.ms) from = cut.to;
+  }
+  return [...parts, { from, to: whole.to }].filter((part) => part.from.ms < part.to.ms);
+}
+
+/**
+ * A follower of hashicorp/raft doesn't log its vote. If a winner has more votes than the running members and the
+ * `unlogged` ones can give, a silent member has run since its last line. Returns that time, or null.
+ */
+function silentVotersTime(
+  { kind, quorum, time }: LogEvent,
+  running: readonly Interval[][],
+  unlogged: number,
+): Interval | null {
+  if (kind !== 'leads' || !quorum || !time) return null;
+  const ends = running.flatMap((own) => own.findLast(({ from }) => from.ms <= time.ms)?.to ?? []);
+  const silentSince = ends.filter(({ ms }) => ms < time.ms).sort((a, b) => a.ms - b.ms);
+  const from = silentSince.at(-1);
+  return from && running.length + unlogged - silentSince.length < quorum ? { from, to: time } : null;
+}
+
+/**
+ * Makes a leader's time unknown where one member was about to start again, and no other is known to have run. `size` is
+ * the number of members, with or without a log.
+ */
+export function markDowntime(
+  periods: readonly LeaderPeriod[],
+  logs: MemberEvents,
+  files: readonly ClusterLogFile[],
+  size: number,
+): readonly LeaderPeriod[] {
+  const events = [...logs.values()].flat();
+  // Most logs have no restart, and needn't be read a second time.
+  const ledSinceMs = periods.find(({ leadership }) => leadership === 'leader')?.from.ms ?? Infinity;
+  if (!events.some((event) => (event.time?.ms ?? 0) > ledSinceMs && isStart(event))) return periods;
+  const members = timedLines(logs, files).map((lines) => {
+    const restarts = findRestarts(lines);
+    const starts = [lines[0]?.time ?? LATEST, ...restarts.map(({ to }) => to)];
+    const lives = starts.map((from, i) => ({ from, to: restarts[i]?.from ?? lines.at(-1)?.time ?? EARLIEST }));
+    return { restarts, running: lives.filter(({ from, to }) => from.ms <= to.ms) };
+  });
+  const restarts = members.flatMap((member) => member.restarts);
+  const running = members.map((member) => member.running);
+  const alive = [
+    ...running.flat(),
+    ...events.flatMap((event) => silentVotersTime(event, running, size - logs.size) ?? []),
+  ];
+  const withLeader = events.filter((event) => event.isByLeader || WITH_LEADER.has(event.kind));
+
+  function knownParts(period: LeaderPeriod): readonly LeaderPeriod[] {
+    if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
+    const downtime = subtract(period, alive).filter((gap) => restarts.some((restart) => overlap(gap, restart)));
+    // The leader may have died too, so its period goes on only if a line shows a leader again.
+    return subtract(period, downtime)
+      .filter((part) => part.from === period.from || withLeader.some(({ time }) => time && contains(part, time)))
+      .map((part) => ({ ...period, ...part }));
+  }
+
+  const known = periods.flatMap(knownParts);
+  const whole = { from: periods[0]?.from ?? LATEST, to: periods.at(-1)?.to ?? LATEST };
+  const unknown = subtract(whole, known).map(
+    (part): LeaderPeriod => ({ leadership: 'unknown', leader: null, term: null, ...part }),
+  );
+  return [...known, ...unknown].sort(byStart);
+}
