@@ -25,7 +25,7 @@ describe('the examples of the language’s manual', () => {
   });
 });
 
-it.each(['README.md', 'README.zh-CN.md'])('the scenario in %s passes', (file) => {
+it.each(['README.md', 'README-zh-CN.md'])('the scenario in %s passes', (file) => {
   const parsed = parse(/```raft\n(.*?)```/s.exec(readFileSync(file, 'utf8'))?.[1] ?? '');
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
   const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 5000 } });
