@@ -95,7 +95,7 @@ it('only the pages on compatibility and upgrading name a release', () => {
   const releases = textOf('docs/reference/compatibility.md').match(/(?<=^\| `)[\da-f]{7}/gm);
   const paths = [
     'README.md',
-    'README.zh-CN.md',
+    'README-zh-CN.md',
     'ARCHITECTURE.md',
     'CONTRIBUTING.md',
     ...PAGES.map((page) => join('docs', page)),
@@ -104,9 +104,14 @@ it('only the pages on compatibility and upgrading name a release', () => {
   expect(naming.map((path) => basename(path)).sort()).toEqual(['compatibility.md', 'upgrading.md']);
 });
 
+// npm takes the first file that matches `{README,README.*}`, in any case and in no fixed order.
+it('npm has only one README to choose for the package’s page', () => {
+  expect(readdirSync(ROOT).filter((name) => /^readme(\.|$)/i.test(name))).toEqual(['README.md']);
+});
+
 it('the manual links only to files that the npm package has', () => {
   const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  const packed = [...files, 'README.md', 'README.zh-CN.md', 'LICENSE'].map((path) => join(path));
+  const packed = [...files, 'README.md', 'LICENSE'].map((path) => join(path));
   const targets = ['README.md', ...PAGES.map((page) => join('docs', page))].flatMap((path) =>
     [...readFileSync(join(ROOT, path), 'utf8').matchAll(/\]\(([\w./-]+)[#)]/g)].map(([, to]) =>
       join(dirname(path), to),
