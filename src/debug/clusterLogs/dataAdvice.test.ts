@@ -31,3 +31,9 @@ it('asks to confirm the member before any advice that touches its data', () => {
   expect(new Set(risky)).toEqual(new Set(DATA_PROBLEMS));
   expect(summary(PANIC).next).toMatch(/^First confirm that it’s the right member.*remove the member/);
 });
+
+it('forgets a panic before a new start, but not one after it, without times', () => {
+  const start = `newRaft ${ID} [peers: [], term: 0, commit: 0, applied: 0]`;
+  expect(summary([PANIC[2]!, start, PANIC[0]!, PANIC[1]!]).reason).not.toContain('lost entries');
+  expect(summary([start, ...PANIC].toReversed()).reason).toContain('lost entries');
+});

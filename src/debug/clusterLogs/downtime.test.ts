@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyzeLogLines, sampleLogLines } from './logs.fixture.ts';
+import { axisSpans } from './views/axisSpans.ts';
 
 const [A, B, C] = ['a', 'b', 'c'].map((letter) => letter.repeat(16)) as [string, string, string];
 const ZERO_MS = Date.UTC(2030, 0, 1, 10);
@@ -9,7 +10,7 @@ const line = (s: number, text: string) =>
   `${new Date(ZERO_MS + s * 1000).toISOString().replace('T', ' ').slice(0, -1)} I | ${text}`;
 const routine = (s: number) => line(s, 'mvcc: finished scheduled compaction');
 const banner = (s: number) => [
-  line(s - 0.5, 'pkg/flags: recognized a variable'),
+  line(s - 4, 'pkg/flags: recognized a variable'),
   line(s, 'etcdmain: etcd Version: 3.4.23'),
 ];
 const starts = (s: number, id: string) => line(s, `raft: newRaft ${id} [peers: [], term: 2, commit: 4, applied: 0]`);
@@ -78,4 +79,21 @@ it('knows from a winner’s votes that a silent follower of hashicorp/raft has r
   };
   // Only the leader, m2, was restarted after term 7, and all members after term 11.
   expect([seconds(logs, 7), seconds(logs.slice(1), 7), seconds(logs, 11)]).toEqual([36, 0, 0]);
+});
+
+it('ends the period if every new process fails before its Raft starts', () => {
+  expect(timesOfTerm2([elected(0, A, 2), routine(50), ...banner(18_000), routine(18_001)])).toEqual([[0, 50]]);
+});
+
+it.each([0, 0.3])('keeps a leader that wins in the second of its banner, which is logged %d s into it', (s) => {
+  const log = [elected(-900, A, 1), ...banner(s), starts(0, A), elected(0, A, 2), routine(3600)];
+  expect(timesOfTerm2(log)).toEqual([[0, 3600]]);
+});
+
+it('keeps the election of a leader whose period is split, or has no length', () => {
+  const log = [elected(0, B, 2), starts(500, B), elected(501, B, 2), routine(600)];
+  expect(axisSpans(analyzeLogLines([log])[0]!)).toMatchObject([
+    { ms: 0, election: 0 },
+    { ms: 100_000, election: 0 },
+  ]);
 });

@@ -1,23 +1,19 @@
 // Finds the times in which all members with a log may have been dead, as in a power cut. A killed member logs nothing,
 // so only its next start shows that it was gone.
 
-import { groupBy } from '../../model/base/groupBy.ts';
 import type { LogEvent, LogEventKind } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
-import { withYear } from './logTime.ts';
+import { parseLogTime } from './logTime.ts';
 import { WITH_LEADER } from './memberView.ts';
 import type { LeaderPeriod, LogTime, MemberId } from './report.ts';
-import { unwrapLogLine } from './unwrapLine.ts';
+import { type TimedLine, timedLines } from './timedLines.ts';
 
-type MemberEvents = ReadonlyMap<MemberId, readonly LogEvent[]>;
 type Interval = Pick<LeaderPeriod, 'from' | 'to'>;
-type TimedLine = Pick<LogEvent, 'kind' | 'text'> & { readonly time: LogTime };
 
 /** Matches a line that etcd, Consul or Nomad logs as its process begins. */
 const BANNER = /etcd Version: |"Running: "|starting an etcd server|==> Starting \w+ agent/;
-/** How long a new process may have been logging before its banner, or without one, before its Raft starts. */
-const BEFORE_BANNER_MS = 1000;
-const BEFORE_RAFT_MS = 60_000;
+/** How long a new process, or the script that starts it, may have been logging before a line shows the start. */
+const STARTUP_MS = 60_000;
 /** A process may log these before its Raft runs. */
 const STARTUP_KINDS: ReadonlySet<LogEventKind> = new Set([
   'unrecognised',
@@ -33,38 +29,13 @@ const STARTUP_KINDS: ReadonlySet<LogEventKind> = new Set([
 const EARLIEST: LogTime = { text: '', ms: -Infinity };
 const LATEST: LogTime = { text: '', ms: Infinity };
 
-const isBanner = ({ kind, text }: LogEvent | TimedLine): boolean => kind === 'starts-sealed' || BANNER.test(text);
-const isStart = (line: LogEvent | TimedLine): boolean => line.kind === 'starts' || isBanner(line);
-
-/** Returns each member's lines by time. An unknown line is of the same writer as the last known one with its prefix. */
-function timedLines(logs: MemberEvents, files: readonly ClusterLogFile[]): TimedLine[][] {
-  const members = [...logs.values()].map((events) => ({
-    events,
-    lines: events.filter((event): event is LogEvent & TimedLine => event.time !== null) as TimedLine[],
-  }));
-  const known = members.flatMap(({ events, lines }) => events.map((event) => ({ event, lines })));
-  const knownByFile = groupBy(known, ({ event }) => event.file);
-  for (const { name, texts } of files) {
-    const own = (knownByFile.get(name) ?? []).toSorted((a, b) => b.event.line - a.event.line);
-    const byLine = new Map(own.map((entry) => [entry.event.line, entry]));
-    // It begins with each prefix's first known line, and then follows the file.
-    const bySource = new Map(own.map((entry) => [unwrapLogLine(texts[entry.event.line - 1] ?? '').source, entry]));
-    for (const [i, raw] of texts.entries()) {
-      const { source, text, time } = unwrapLogLine(raw);
-      const entry = byLine.get(i + 1);
-      const writer = bySource.get(source);
-      if (entry) bySource.set(source, entry);
-      else if (writer && time)
-        writer.lines.push({ kind: 'unrecognised', text, time: withYear(time, (writer.event.time ?? time).ms) });
-    }
-  }
-  return members.map(({ lines }) => lines.sort((a, b) => a.time.ms - b.time.ms));
-}
+const isStart = ({ kind, text }: LogEvent): boolean =>
+  kind === 'starts' || kind === 'starts-sealed' || BANNER.test(text);
 
 /** `lines` end with the first sign of a start. The old process wrote those before the longest pause that ends near it. */
 function endOfOldProcess(lines: readonly TimedLine[], lastRunning: LogTime): LogTime {
   const start = lines.at(-1) as TimedLine;
-  const sinceMs = start.time.ms - (isBanner(start) ? BEFORE_BANNER_MS : BEFORE_RAFT_MS);
+  const sinceMs = start.time.ms - STARTUP_MS;
   const length = ({ from, to }: Interval): number => to.ms - from.ms;
   return lines
     .map(({ time }, i) => ({ from: lines[i - 1]?.time ?? lastRunning, to: time }))
@@ -125,15 +96,21 @@ function silentVotersTime(
  */
 export function markDowntime(
   periods: readonly LeaderPeriod[],
-  logs: MemberEvents,
+  logs: ReadonlyMap<MemberId, readonly LogEvent[]>,
   files: readonly ClusterLogFile[],
   size: number,
 ): readonly LeaderPeriod[] {
   const events = [...logs.values()].flat();
   // Most logs have no restart, and needn't be read a second time.
-  const ledSinceMs = periods.find(({ leadership }) => leadership === 'leader')?.from.ms ?? Infinity;
-  if (!events.some((event) => (event.time?.ms ?? 0) > ledSinceMs && isStart(event))) return periods;
-  const members = timedLines(logs, files).map((lines) => {
+  const ledSince = periods.find(({ leadership }) => leadership === 'leader')?.from;
+  if (!ledSince) return periods;
+  const banners = files.flatMap(({ texts }) => texts.filter((text) => BANNER.test(text)));
+  const startTimes = [
+    ...events.filter(isStart).map(({ time }) => time),
+    ...banners.map((text) => parseLogTime(text, ledSince.ms)),
+  ];
+  if (!startTimes.some((time) => time && time.ms > ledSince.ms)) return periods;
+  const members = timedLines([...logs.values()], files).map((lines) => {
     const restarts = findRestarts(lines);
     const starts = [lines[0]?.time ?? LATEST, ...restarts.map(({ to }) => to)];
     const lives = starts.map((from, i) => ({ from, to: restarts[i]?.from ?? lines.at(-1)?.time ?? EARLIEST }));
@@ -151,9 +128,12 @@ export function markDowntime(
     if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
     const downtime = subtract(period, alive).filter((gap) => restarts.some((restart) => overlap(gap, restart)));
     // The leader may have died too, so its period goes on only if a line shows a leader again.
-    return subtract(period, downtime)
-      .filter((part) => part.from === period.from || withLeader.some(({ time }) => time && contains(part, time)))
-      .map((part) => ({ ...period, ...part }));
+    const parts = subtract(period, downtime).filter(
+      (part) => part.from === period.from || withLeader.some(({ time }) => time && contains(part, time)),
+    );
+    // If the win is the last line before the downtime, its leader keeps a period without length.
+    const win = parts[0]?.from === period.from ? [] : [{ from: period.from, to: period.from }];
+    return [...win, ...parts].map((part) => ({ ...period, ...part }));
   }
 
   const known = periods.flatMap(knownParts);

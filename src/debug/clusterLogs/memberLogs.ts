@@ -16,7 +16,7 @@ export interface MemberLog {
 }
 
 /** Rounding and goroutine scheduling explain smaller steps back in time. A larger step starts another log. */
-const MAX_STEP_BACK_MS = 2000;
+export const MAX_STEP_BACK_MS = 2000;
 
 export function splitLogsByMember(files: readonly ClusterLogFile[]): MemberLog[] {
   const everywhere = addressesIn(files.flatMap(({ streams }) => streams));
@@ -61,7 +61,7 @@ function withAddresses(event: LogEvent, addressOf: (id: string) => MemberId | un
 }
 
 /** `journalctl -r` and most log viewers put the newest line first. */
-function oldestFirst(lines: readonly LogEvent[]): readonly LogEvent[] {
+export function oldestFirst<Line extends LogEvent>(lines: readonly Line[]): readonly Line[] {
   const times = lines.flatMap(({ time }) => (time ? [time.ms] : []));
   const steps = times.slice(1).map((ms, i) => Math.sign(ms - (times[i] ?? ms)));
   const backwards = steps.filter((step) => step < 0).length;

@@ -157,9 +157,12 @@ const hadLeader = ({ kind, peer }: LogEvent): boolean => WITH_LEADER.has(kind) |
 const isOrderKnown = (events: readonly LogEvent[]): boolean =>
   new Set(events.flatMap(({ time }) => time?.ms ?? [])).size > 1;
 
-/** Ignores a leader that is known only by its message, because that message may be the cause of a panic. */
-const sinceAnnouncedLeader = (events: readonly LogEvent[]): LogEvent[] =>
-  afterLast(events, (event) => hadLeader(event) && !(event.kind === 'follows' && event.leader));
+/** A leader that is known only by its message ends no problem of the same process: the message may have caused it. */
+function sinceAnnouncedLeader(events: readonly LogEvent[]): LogEvent[] {
+  const isImplied = ({ kind, leader }: LogEvent): boolean => kind === 'follows' && !!leader;
+  const start = events.slice(0, events.findLastIndex(isImplied) + 1).findLast(({ kind }) => kind === 'starts');
+  return afterLast(events, (event) => event === start || (hadLeader(event) && !isImplied(event)));
+}
 
 const peersIn = (events: readonly LogEvent[], kind: LogEventKind) =>
   new Set(events.flatMap((event) => (event.kind === kind && event.peer ? [event.peer] : [])));

@@ -35,7 +35,10 @@ export function axisSpans({ elections, status }: LoggedCluster): AxisSpan[] {
     if (period.leadership === 'unknown') return [];
     const isLeaderless = period.leadership === 'none';
     const won = wonFor(isLeaderless ? periods[i + 1] : period);
-    const election = won >= 0 ? won : isLeaderless && elections[next]?.leader === null ? next : null;
+    // An unknown time can split a leader's period in two.
+    const last = elections[next - 1];
+    const resumed = period.leader && last?.leader === period.leader && last.term === period.term ? next - 1 : null;
+    const election = won >= 0 ? won : isLeaderless && elections[next]?.leader === null ? next : resumed;
     if (election !== null) next = isLeaderless && won >= 0 ? election : election + 1;
     const ms = period.to.ms - period.from.ms;
     return [{ period, ms, start: (period.from.ms - first) / total, length: ms / total, election }];
