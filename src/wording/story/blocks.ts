@@ -152,6 +152,20 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     return isPlain(episode) ? `${episode.actions[0]?.command.type} ${countAnswersBelow(episode.actions) > 0}` : null;
   };
 
+  /** For answered requests of which only some have a line below. "Here" means before the next fault or repair. */
+  function mixedRemark(actions: readonly Action[], below: number): string {
+    const sent = actions.at(-1)?.ref.step ?? 0;
+    const next = [...episodes, story]
+      .flatMap((episode) => episode.actions)
+      .find(({ op, ref }) => op === null && ref.step > sent);
+    const isHere = (answer: Answer | undefined): boolean =>
+      answer !== undefined && !isLateAnswer(answer) && answer.ref.step < (next?.ref.step ?? Infinity);
+    const here = actions.map(answerTo).filter(isHere).length;
+    return here + below === actions.length
+      ? t`${here} answered here, ${below} below`
+      : t`all answered, ${below} of them below`;
+  }
+
   /** Says what has become of the requests of one sentence, unless the lines of their own block do. */
   function remarkOf(actions: readonly Action[], hasAllLines: boolean): string {
     const [answer, ...others] = actions.map(answerTo);
@@ -164,8 +178,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
       return answered === 0 ? t`no answer yet` : t`${answered} of ${ops.length} answered`;
     }
     if (!answer || others.includes(undefined)) return '';
-    const here = ops.length - below;
-    if (below > 0) return here > 0 ? t`${here} answered here, ${below} below` : t`answered below`;
+    if (below > 0) return below < ops.length ? mixedRemark(actions, below) : t`answered below`;
     const hasLine = (told: Answer | undefined): boolean =>
       told !== undefined && (hasAllLines || told.kind === 'retried');
     if ([answer, ...others].every(hasLine)) return '';

@@ -120,10 +120,11 @@ function isRemarkTrue(
   const withLine = ops.filter((op) => hasAnswer([...rows, ...(below ?? [])], op, world, true)).length;
   if (remark.endsWith(' below') && withLine === 0) return false;
   if (/(see|answered) below$/.test(remark) && withLine < answered) return false;
-  const [, here, later = 0] = /^(\d+) answered here, (\d+) below$/.exec(remark)?.map(Number) ?? [];
-  if (here) {
+  const [, here, later] =
+    /^(?:(\d+) answered here|all answered), (\d+) (?:of them )?below$/.exec(remark)?.map(Number) ?? [];
+  if (later) {
     const inLaterBlocks = ops.filter((op) => hasAnswer(below ?? [], op, world, false)).length;
-    return areAnswered && here + later === ops.length && inLaterBlocks <= later && later <= withLine;
+    return areAnswered && (!here || here + later === ops.length) && inLaterBlocks <= later && later <= withLine;
   }
   if (/^\d+ of /.test(remark))
     return waits && answered > 0 && remark.startsWith(`${answered} of ${ops.length} answered`);

@@ -1,6 +1,7 @@
 // No answer is told above an action that it needed, and a client's answers stand in their order.
 import { expect, it } from 'vitest';
 import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { toArray } from '../../model/base/list.ts';
 import { stageBlock } from '../story/blocks.ts';
 import { newestText } from '../story/episodeRows.ts';
 import { judgeAnswers, mixedRun, pressedRun, pressSequences } from './storyAnswers.fixture.ts';
@@ -96,7 +97,7 @@ it('points below from a partly answered group, and from no request that was answ
   ).toMatchInlineSnapshot(`
     [
       "c1 sent “get x”. [x doesn’t exist]",
-      "c1 sent 12 writes. [1 answered here, 11 below]",
+      "c1 sent 12 writes. [all answered, 11 of them below]",
       "The scenario crashed n2.",
       "- c1 got 11 answers to earlier requests.",
     ]
@@ -107,7 +108,7 @@ it('shows a late answer under random faults that are folded into one line', () =
   const script = '@300 repeat 3 { call c1 put x 1 }\nnemesis crash restart every 60..70 until 700\n@2900 crash n2';
   expect(told(script).slice(0, -2)).toMatchInlineSnapshot(`
     [
-      "c1 sent 3 writes. [1 answered here, 2 below]",
+      "c1 sent 3 writes. [all answered, 2 of them below]",
       "The scenario started random faults.",
       "- Leader n1 could reach every voter.",
       "7 random faults and repairs happened.",
@@ -150,6 +151,10 @@ it('counts late answers at the last of them, so below a retried answer that came
 it('shows that the majority’s write was answered before the repair', () => {
   const split = '@600 partition n1, n2, c1 | n3, n4, n5, c2\n@1100 call c1 put x 1\n@1130 call c2 put x 2';
   expect(told(`${split}\n@1800 heal`)).toContain('c1 and c2 sent 2 writes. [1 answered here, 1 below]');
+  const answeredAt = toArray(source(split).world.operations)[1]!.returnedAt!;
+  expect(told(`${split}\n@${answeredAt - 1} heal`)).toContain(
+    'c1 and c2 sent 2 writes. [all answered, 1 of them below]',
+  );
   expect(told(`${split}; call c1 put x 3\n@1800 heal\nawait answer c1 = ok\npause c1`)).toContain(
     'c1 and c2 sent 3 writes. [2 of 3 answered, partly below]',
   );
