@@ -98,7 +98,7 @@ test('without the code that keeps runs, the page says so, and keeps Play’s run
   const playground = playgroundOn(page);
   await failFile(page, KEEPING_FILES);
   await page.goto('./');
-  await expect(page.getByText('Your own moves in this run aren’t being kept yet')).toBeVisible();
+  await expect(page.getByText('Your own moves in this run aren’t being kept')).toBeVisible();
   await playground.area('Play');
   await expect(page.locator('.area[aria-current]')).toHaveText('Learn');
   await expect(reloadButton(page)).toBeVisible();

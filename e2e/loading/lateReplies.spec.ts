@@ -85,7 +85,7 @@ async function openJobForm(playground: Playground) {
   return playground.page.getByRole('dialog', { name: 'Start a MapReduce job' });
 }
 
-test('the job’s form stays until the job is there, and Cancel keeps the old run', async ({ playground, page }) => {
+test('the job’s form stays during the download, and Cancel keeps the old run', async ({ playground, page }) => {
   const engine = await controlEngine(page);
   const bring = await delayRequest(page, BOOK);
   await playground.open(ELECTED.link);
@@ -99,10 +99,10 @@ test('the job’s form stays until the job is there, and Cancel keeps the old ru
   await engine.hold();
   await button(page, 'Start job').click();
   await engine.answerOnce();
-  await expect(form.getByText('Loading the job…')).toBeVisible();
+  await expect(form).toBeHidden();
+  await expect(page.getByText('Loading the job…')).toBeVisible();
   await playground.atStep(ELECTED.step);
   await engine.release();
-  await expect(form).toBeHidden();
   await expect(playground.node('w1')).toBeVisible();
 });
 

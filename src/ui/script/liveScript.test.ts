@@ -181,6 +181,13 @@ describe('running to a breakpoint right after an edit', () => {
     expect(state().shownAt).toBe(at);
   });
 
+  it('does nothing if the user leaves', async () => {
+    const { session, state, done } = await pressAfter('raft 1\nwait 10\ncrash n1\n');
+    session.store.setState({ screen: { kind: 'lesson' } });
+    await done;
+    expect(state()).toMatchObject({ step: 0, notices: [] });
+  });
+
   it('does nothing if the user types on', async () => {
     const { script, state, done, settle } = await pressAfter('raft 1\nwait 10\ncrash n1\n');
     const stop = script.checks.subscribe(() => script.edit('raft 1\nwait 1\ncrash n1\n', 1));

@@ -156,10 +156,11 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
   }
 
   async function finishEdit(): Promise<boolean> {
+    const { screen, texts } = getState();
     await history.moving();
     if (isTyping || (selectIsTextAhead(getState()) && currentCheck() === null)) await firstResultOfCheck();
     await editShown;
-    return !isTyping;
+    return !isTyping && getState().screen.kind === screen.kind && getState().texts.id === texts.id;
   }
 
   /** A long check's first report of progress is enough, because `follow` then loads the run. */

@@ -18,7 +18,7 @@ function reloadText(state: PageState): string | null {
   if (state.world === null) return null;
   return state.keepsRuns
     ? t`After a reload, your run is still there.`
-    : t`Your own moves in this run aren’t being kept yet, so a reload may lose them.`;
+    : t`Your own moves in this run aren’t being kept, so a reload may lose them.`;
 }
 
 export const loadFailureText = (state: PageState = pageStore.getState()): string =>

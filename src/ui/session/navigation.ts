@@ -19,7 +19,7 @@ import type { ActiveBreakpoint } from './parsedBreakpoints.ts';
 import type { Playback } from './playback.ts';
 import { currentCursor, type EngineRequests, LESSON_SLICE_MS, SEEK_SLICE_MS } from './requests.ts';
 
-/** Runs an edit of the script that isn't the run yet. Resolves to false if the user has typed on meanwhile. */
+/** Runs an edit of the script that isn't the run yet. Resolves to false if the user has typed on, or left. */
 type FinishEdit = () => Promise<boolean>;
 
 export interface Navigation {

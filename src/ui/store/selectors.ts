@@ -136,9 +136,9 @@ export const selectLessonFocus = (state: PageState) => {
 export const selectIsRunVisible = (state: PageState): boolean =>
   selectHasPanels(state) || (selectArea(state) === 'learn' && !selectIsSheetOpen(state));
 
-/** Whether the run is covered, because a job is about to replace it. The job's form says so by itself. */
+/** Whether the run is covered, because a job is about to replace it. */
 export const selectShowsLoadingJob = (state: PageState): boolean =>
-  state.isLoadingJob && selectIsRunVisible(state) && state.fault === null && state.dialog !== 'job';
+  state.isLoadingJob && selectIsRunVisible(state) && state.fault === null;
 
 /** The user's commands on the current branch, in order. */
 export const selectUserCommands = (state: PageState): readonly UserCommand[] =>

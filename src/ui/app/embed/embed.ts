@@ -179,7 +179,7 @@ function hasMoved(state: PageState, previous: PageState): boolean {
 }
 
 async function runCommand(command: EmbedCommand): Promise<void> {
-  // A command right after `open` is meant for that link's run.
+  // While the engine loads a link, a lesson's controls would ignore the command.
   while (session.isLoading() && session.settled()) await session.settled();
   const sheet = selectOpenSheet(pageStore.getState());
   if (sheet?.kind === 'answer' && command.raft !== 'open') return runInClip(command, sheet);

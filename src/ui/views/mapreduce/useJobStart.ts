@@ -1,4 +1,4 @@
-// Starts the job of the form. The form stays open until the job is shown, so no press reaches the run before it.
+// Starts the job of the form. The form stays open during the downloads, so no press reaches the run before it.
 import { useEffect, useRef, useState } from 'react';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { session } from '../../app/pageSession.ts';
@@ -32,9 +32,9 @@ export function useJobStart(): JobStart {
     if (lacksBook(scenario, data)) return setStatus('failed');
     const sizes = scenario.setup.job && (await session.taskSizes(scenario.setup.job, data));
     if (!isWanted()) return;
+    openDialog(null);
     openTab('mapreduce');
     await session.load(sizes ? withSpeedFor(scenario, sizes) : scenario, { autoplay: true });
-    if (isWanted()) openDialog(null);
   }
 
   function cancel(): void {
