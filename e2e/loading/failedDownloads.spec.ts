@@ -58,8 +58,12 @@ async function failFile(page: Page, file: string): Promise<() => Promise<void>> 
 
 /** Presses a control as soon as it's there. Returns false if the page offers a reload in its place. */
 async function pressIfPossible(page: Page, control: Locator): Promise<boolean> {
-  await expect(control.or(reloadButton(page)).first()).toBeVisible();
   await page.waitForLoadState('networkidle');
+  await expect(control.or(reloadButton(page)).first()).toBeVisible();
+  // A view asks for its own files once it's drawn, and their failure can take the control away again.
+  await page.evaluate(async () => {
+    for (let frames = 0; frames < 10; frames++) await new Promise(requestAnimationFrame);
+  });
   if (!(await control.isVisible())) return false;
   await control.press('Enter'); // without its style sheet, another element may cover it
   return true;

@@ -72,6 +72,15 @@ test('a lesson’s end takes no tap until it has loaded, but the top bar does', 
   await playground.open(firstLessonAt(FIRST_STOPS.length));
   await page.locator('.lesson-forward').click();
   await expect(page.getByText('Loading…')).toBeVisible();
+  for (const [width, height] of [
+    [844, 340],
+    [320, 256],
+    [390, 664],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(page.getByText('Loading…')).toBeInViewport();
+    await page.getByText('Loading…').click({ trial: true });
+  }
   await button(page, 'Lessons').click({ force: true });
   await button(page, /^Area/).click({ trial: true });
   bring();

@@ -96,7 +96,8 @@ function Span({
 }: SpanProps) {
   const { leadership, term, from } = period;
   const termText = term === null ? null : t`term ${term}`;
-  const label = joinWithCommas(name, termText, timeText(cluster, from.text), longDurationText(ms));
+  // A period without length only marks a win. The logs don't show how long that leader led.
+  const label = joinWithCommas(name, termText, timeText(cluster, from.text), ms > 0 && longDurationText(ms));
   const look = {
     className: `time-span ${leadership}`,
     title: label,
