@@ -22,7 +22,8 @@ const isSingleRun = process.argv.includes('run') || process.argv.includes('--run
 const ISOLATED_TESTS = [
   // It replaces a file of the engine.
   'src/engine/tests/undecided.test.ts',
-  // It replaces the page's session, which other tests import too.
+  // These replace the page's session, which other tests import too.
+  'src/ui/lessons/lessonControl.test.ts',
   'src/ui/lessons/puzzleControl.test.ts',
   // It keeps the syntax trees of all files, which would slow down every later garbage collection.
   'src/tidy.test.ts',

@@ -273,7 +273,9 @@ async function skipSolution(): Promise<void> {
 
 /** Undoes all user commands, so that the scenario's captions apply again. */
 export async function returnToScenario(): Promise<void> {
-  while (getState().world?.director.handStep !== null && getState().canUndo) await session.undo();
+  // While a job loads, Undo does nothing, so the loop would never end.
+  while (!session.isLoading() && getState().world?.director.handStep !== null && getState().canUndo)
+    await session.undo();
 }
 
 /** Undoes all user commands and returns to the last lesson stop. */

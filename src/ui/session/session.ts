@@ -301,7 +301,8 @@ export function createSession({
   }
 
   let moveInHistory: HistoryMove = () => null;
-  const moveInPlay: HistoryMove = (by) => (selectArea(getState()) === 'play' ? moveInHistory(by) : null);
+  const moveInPlay: HistoryMove = (by) =>
+    selectArea(getState()) === 'play' && !getState().isLoadingJob ? moveInHistory(by) : null;
 
   /** Goes to the previous text, or else undoes the last user command on this branch. In a lesson, it also pauses. */
   const undo = () =>
