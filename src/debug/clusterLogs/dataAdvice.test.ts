@@ -21,8 +21,22 @@ it('keeps the panic of an excerpt whose times don’t show its order', () => {
   }
 });
 
+it('keeps it if an older file of the member is given too', () => {
+  const older = [at(10, `raft.node: ${ID} elected leader bbbb2222bbbb2222 at term 1`)];
+  const [cluster] = analyzeLogLines([older, PANIC.map((text) => at(44, text)).toReversed()]);
+  expect(statusSummary(cluster!).reason).toContain('lost entries');
+});
+
 it('forgets a panic once the member has followed a leader at a later time', () => {
   expect(summary([at(10, PANIC[2]!), at(44, PANIC[0]!), at(44, PANIC[1]!)]).reason).not.toContain('lost entries');
+});
+
+it('forgets other problems once a leader’s message has come, without times', () => {
+  for (const problem of ['cannot commit tx (write db: no space left on device)', 'request cluster ID mismatch']) {
+    const problems = (lines: string[]) => analyzeLogLines([lines])[0]!.status.problems;
+    expect(problems([PANIC[0]!, PANIC[1]!, problem])).toHaveLength(1);
+    expect(problems([problem, PANIC[0]!, PANIC[1]!])).toEqual([]);
+  }
 });
 
 it('asks to confirm the member before any advice that touches its data', () => {

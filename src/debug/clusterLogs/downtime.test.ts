@@ -66,6 +66,14 @@ it('goes on with a leader that a follower finds again', () => {
   ]);
 });
 
+it('knows that a quiet leader has run if a follower finds it again in the same term', () => {
+  const follower = [elected(0, B, 2), starts(500, B), elected(501, B, 2), routine(600)];
+  expect(timesOfTerm2([elected(0, A, 2)], follower)).toEqual([[0, 600]]);
+  // A cluster that is set up anew can have the same leader in the same term.
+  const setUpAnew = [elected(0, A, 2), routine(10), starts(500, A), elected(501, A, 2)];
+  expect(timesOfTerm2(setUpAnew, follower)[0]).toEqual([0, 10]);
+});
+
 it('doesn’t take another program’s line for a member’s', () => {
   const log = restarted(A, 50, 18_000).map((text) => `etcd-1  | ${text}`);
   expect(timesOfTerm2(log.toSpliced(2, 0, `cron-1  | ${routine(9000)}`))).toEqual([[0, 50]]);

@@ -90,6 +90,14 @@ function silentVotersTime(
   return from && running.length + unlogged - silentSince.length < quorum ? { from, to: time } : null;
 }
 
+/** A leader that has started again never leads the same term. So it has run until a follower last named both. */
+function confirmedTime({ leader, term, from }: LeaderPeriod, events: readonly LogEvent[]): Interval {
+  const times = events
+    .filter((event) => event.kind === 'follows' && event.peer === leader && event.term === term)
+    .map(({ time }) => time ?? from);
+  return { from, to: times.reduce((latest, time) => (time.ms > latest.ms ? time : latest), from) };
+}
+
 /**
  * Makes a leader's time unknown where one member was about to start again, and no other is known to have run. `size` is
  * the number of members, with or without a log.
@@ -126,7 +134,11 @@ export function markDowntime(
 
   function knownParts(period: LeaderPeriod): readonly LeaderPeriod[] {
     if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
-    const downtime = subtract(period, alive).filter((gap) => restarts.some((restart) => overlap(gap, restart)));
+    // A cluster that is set up anew can repeat a term, so the leader's own restarts count for more.
+    const leader = members[[...logs.keys()].indexOf(period.leader ?? '')];
+    const confirmed = leader ? subtract(confirmedTime(period, withLeader), leader.restarts) : [];
+    const gaps = subtract(period, [...alive, ...confirmed]);
+    const downtime = gaps.filter((gap) => restarts.some((restart) => overlap(gap, restart)));
     // The leader may have died too, so its period goes on only if a line shows a leader again.
     const parts = subtract(period, downtime).filter(
       (part) => part.from === period.from || withLeader.some(({ time }) => time && contains(part, time)),

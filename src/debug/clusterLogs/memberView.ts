@@ -153,15 +153,16 @@ const afterLast = (events: readonly LogEvent[], test: (event: LogEvent) => boole
 
 const hadLeader = ({ kind, peer }: LogEvent): boolean => WITH_LEADER.has(kind) || (kind === 'times-out' && !!peer);
 
-/** If all lines have the same time, or none, the newest may be the first. */
-const isOrderKnown = (events: readonly LogEvent[]): boolean =>
-  new Set(events.flatMap(({ time }) => time?.ms ?? [])).size > 1;
-
-/** A leader that is known only by its message ends no problem of the same process: the message may have caused it. */
-function sinceAnnouncedLeader(events: readonly LogEvent[]): LogEvent[] {
-  const isImplied = ({ kind, leader }: LogEvent): boolean => kind === 'follows' && !!leader;
-  const start = events.slice(0, events.findLastIndex(isImplied) + 1).findLast(({ kind }) => kind === 'starts');
-  return afterLast(events, (event) => event === start || (hadLeader(event) && !isImplied(event)));
+/**
+ * Returns the panics about lost entries that stand right before the message by which the last leader is known. That
+ * message can cause them, and lines with the same time, or none, may have the newest first.
+ */
+function panicsBeforeLeader(events: readonly LogEvent[]): LogEvent[] {
+  const at = events.findLastIndex(hadLeader);
+  const last = events[at];
+  if (last?.kind !== 'follows' || !last.leader) return [];
+  const before = afterLast(events.slice(0, at), (event) => event.kind === 'starts' || hadLeader(event));
+  return before.filter(({ problem, time }) => problem === 'log-lost' && time?.ms === last.time?.ms);
 }
 
 const peersIn = (events: readonly LogEvent[], kind: LogEventKind) =>
@@ -215,9 +216,8 @@ export function memberView(
   const own = problems(
     member,
     [
-      ...(isOrderKnown(running) ? recent : sinceAnnouncedLeader(running)).filter(
-        ({ problem }) => problem !== 'quota-full',
-      ),
+      ...panicsBeforeLeader(running).filter(isRecent),
+      ...recent.filter(({ problem }) => problem !== 'quota-full'),
       ...(alarm ? [alarm] : []),
     ],
     role,
