@@ -10,20 +10,21 @@ import { failureLine, labsTally, playwrightTally, tallyOf, vitestTally } from '.
 export const CACHE = join(ROOT, '.cache');
 
 /**
- * V8 and Go optimise code and collect garbage on further threads, which is free only while a core is idle. When stages share the cores,
- * these settings save about a fifth of the processor time. TypeScript's compiler is a Go program.
+ * V8 and Go optimise code and collect garbage on further threads, which is free only while a core is idle. None is
+ * while stages share the cores, or during a long stage. These settings then save a tenth to a fifth of the processor
+ * time. TypeScript's compiler is a Go program.
  */
-const SHARING = { nodeFlags: ['--no-turbo-inlining', '--single-threaded-gc'], env: { GOGC: '400' } };
+const BUSY_CORES = { nodeFlags: ['--no-turbo-inlining', '--single-threaded-gc'], env: { GOGC: '400' } };
 
-/** @type {(context: { sharesCores: boolean }, tool: string, args: string[], env?: object) => Promise<number>} */
-function runInStage({ sharesCores }, tool, args, env = {}) {
-  if (!sharesCores) return runTool(tool, args, env);
+/** @type {(context: { suite: string, sharesCores: boolean }, tool: string, args: string[], env?: object) => Promise<number>} */
+function runInStage({ suite, sharesCores }, tool, args, env = {}) {
+  if (suite === 'quick' && !sharesCores) return runTool(tool, args, env);
   // vite.config.ts passes WORKER_NODE_FLAGS on to Vitest's workers.
   return runTool(
     tool,
     args,
-    { ...SHARING.env, WORKER_NODE_FLAGS: SHARING.nodeFlags.join(' '), ...env },
-    SHARING.nodeFlags,
+    { ...BUSY_CORES.env, WORKER_NODE_FLAGS: BUSY_CORES.nodeFlags.join(' '), ...env },
+    BUSY_CORES.nodeFlags,
   );
 }
 
