@@ -26,6 +26,10 @@ describe('playback', () => {
     });
   });
 
+  it('does not go back for a frame that began before playback did', () => {
+    expect(advancePlayhead({ shownAt: 0, nextAt: 1000, speed: 1 }, -7).shownAt).toBe(0);
+  });
+
   it('shows as far as a slow engine came, and the instant wanted when it came far enough', () => {
     expect(reachedTime(120.5, { reached: false, tick: 90 })).toBe(90);
     expect(reachedTime(120.5, { reached: true, tick: 120 })).toBe(120.5);

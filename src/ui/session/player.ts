@@ -29,7 +29,8 @@ export function advancePlayhead(
   head: Playhead,
   wallMs: number,
 ): { readonly shownAt: number; readonly needsEngine: boolean } {
-  const shownAt = head.shownAt + Math.min(wallMs, MAX_FRAME_MS) * speedNow(head);
+  // The first frame's timestamp can be earlier than the start of playback.
+  const shownAt = head.shownAt + Math.min(Math.max(0, wallMs), MAX_FRAME_MS) * speedNow(head);
   return { shownAt, needsEngine: Math.floor(shownAt) >= head.nextAt };
 }
 
