@@ -72,6 +72,8 @@ it('knows that a quiet leader has run if a follower finds it again in the same t
   // A cluster that is set up anew can have the same leader in the same term.
   const setUpAnew = [elected(0, A, 2), routine(10), starts(500, A), elected(501, A, 2)];
   expect(timesOfTerm2(setUpAnew, follower)[0]).toEqual([0, 10]);
+  const wiped = follower.map((text) => text.replace('term: 2, commit: 4', 'term: 0, commit: 0'));
+  expect(timesOfTerm2(setUpAnew.slice(0, 2), wiped)[0]).toEqual([0, 10]);
 });
 
 it('doesn’t take another program’s line for a member’s', () => {

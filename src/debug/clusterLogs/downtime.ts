@@ -131,12 +131,14 @@ export function markDowntime(
     ...events.flatMap((event) => silentVotersTime(event, running, size - logs.size) ?? []),
   ];
   const withLeader = events.filter((event) => event.isByLeader || WITH_LEADER.has(event.kind));
+  const emptyStarts = events.filter(({ kind, term }) => kind === 'starts' && term === 0);
 
   function knownParts(period: LeaderPeriod): readonly LeaderPeriod[] {
     if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
-    // A cluster that is set up anew can repeat a term, so the leader's own restarts count for more.
+    // A cluster that is set up anew can repeat a term. A start in term 0, or one of the leader, may be that.
+    const isAnew = emptyStarts.some(({ time }) => time && time.ms > period.from.ms && time.ms <= period.to.ms);
     const leader = members[[...logs.keys()].indexOf(period.leader ?? '')];
-    const confirmed = leader ? subtract(confirmedTime(period, withLeader), leader.restarts) : [];
+    const confirmed = leader && !isAnew ? subtract(confirmedTime(period, withLeader), leader.restarts) : [];
     const gaps = subtract(period, [...alive, ...confirmed]);
     const downtime = gaps.filter((gap) => restarts.some((restart) => overlap(gap, restart)));
     // The leader may have died too, so its period goes on only if a line shows a leader again.
