@@ -5,7 +5,7 @@ import { rand } from '../../src/engine/base/rand.ts';
 import { expectStop, FIRST_STOPS, firstLessonAt, goalWith } from '../support/firstLesson.ts';
 import { expect, test } from '../support/fixtures.ts';
 
-const [FIRST = 1, LAST = FIRST] = (process.env.READER_SEEDS ?? '1').split('..').map(Number);
+const [FIRST = 1, LAST = FIRST] = (process.env.READER_SEEDS ?? '1..2').split('..').map(Number);
 const inWords = { useInnerText: true };
 const UNASKED = '[role=menu], .term-meaning, .notice, .lesson-hints li, .lesson-left';
 

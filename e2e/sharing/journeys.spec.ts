@@ -3,7 +3,7 @@ import { rand } from '../../src/engine/base/rand.ts';
 import { expectStop, FIRST_STOPS, firstLessonAt } from '../support/firstLesson.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
-const [FIRST = 1, LAST = FIRST] = (process.env.JOURNEY_SEEDS ?? '1..2').split('..').map(Number);
+const [FIRST = 1, LAST = FIRST] = (process.env.JOURNEY_SEEDS ?? '1..4').split('..').map(Number);
 
 const MOVES = 40;
 
