@@ -10,9 +10,9 @@ import { failureLine, labsTally, playwrightTally, tallyOf, vitestTally } from '.
 export const CACHE = join(ROOT, '.cache');
 
 /**
- * V8 and Go optimise code and collect garbage on further threads, which is free only while a core is idle. None is
- * while stages share the cores, or during a long stage. These settings then save a tenth to a fifth of the processor
- * time. TypeScript's compiler is a Go program.
+ * Settings that save a tenth to a fifth of the processor time while all cores are busy: in the long suite, and when
+ * quick stages run in parallel. V8 and Go optimise code and collect garbage on further threads, which is free only
+ * while a core is idle. TypeScript's compiler is a Go program.
  */
 const BUSY_CORES = { nodeFlags: ['--no-turbo-inlining', '--single-threaded-gc'], env: { GOGC: '400' } };
 

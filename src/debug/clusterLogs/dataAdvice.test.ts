@@ -21,7 +21,7 @@ it('keeps the panic of an excerpt whose times don’t show its order', () => {
   }
 });
 
-it('keeps it if an older file of the member is given too', () => {
+it('keeps the panic if an older file of the member is given too', () => {
   const older = [at(10, `raft.node: ${ID} elected leader bbbb2222bbbb2222 at term 1`)];
   const [cluster] = analyzeLogLines([older, PANIC.map((text) => at(44, text)).toReversed()]);
   expect(statusSummary(cluster!).reason).toContain('lost entries');

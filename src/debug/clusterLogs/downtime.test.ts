@@ -76,6 +76,22 @@ it('knows that a quiet leader has run if a follower finds it again in the same t
   expect(timesOfTerm2(setUpAnew.slice(0, 2), wiped)[0]).toEqual([0, 10]);
 });
 
+it('keeps a quiet leader through any restarts of followers that find it again', () => {
+  const restarts = fc.uniqueArray(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 3 });
+  const follower = (id: string, minutes: number[]) => [
+    elected(0, id, 2),
+    ...minutes
+      .toSorted((a, b) => a - b)
+      .flatMap((m) => [...banner(m * 60), starts(m * 60, id), elected(m * 60 + 1, id, 2)]),
+  ];
+  const property = fc.property(restarts, restarts, (b, c) => {
+    const logs = [[elected(0, A, 2)], follower(B, b), follower(C, c)];
+    for (const files of [logs, logs.toReversed(), logs.map((log) => log.toReversed())])
+      expect(timesOfTerm2(...files)).toEqual([[0, Math.max(...b, ...c) * 60 + 1]]);
+  });
+  fc.assert(property, { numRuns: 15 });
+});
+
 it('doesn’t take another program’s line for a member’s', () => {
   const log = restarted(A, 50, 18_000).map((text) => `etcd-1  | ${text}`);
   expect(timesOfTerm2(log.toSpliced(2, 0, `cron-1  | ${routine(9000)}`))).toEqual([[0, 50]]);

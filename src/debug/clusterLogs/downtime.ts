@@ -90,10 +90,18 @@ function silentVotersTime(
   return from && running.length + unlogged - silentSince.length < quorum ? { from, to: time } : null;
 }
 
-/** A leader that has started again never leads the same term. So it has run until a follower last named both. */
-function confirmedTime({ leader, term, from }: LeaderPeriod, events: readonly LogEvent[]): Interval {
+/**
+ * Returns the time until a follower last named the period's leader and term. The leader has run that long, because it
+ * can't lead the same term after a restart. Returns null if a member started in term 0: a new cluster can repeat a term.
+ */
+function confirmedTime(period: LeaderPeriod, events: readonly LogEvent[]): Interval | null {
+  const { from } = period;
+  const hasEmptyStart = events.some(
+    ({ kind, term, time }) => kind === 'starts' && term === 0 && time && time.ms > from.ms && contains(period, time),
+  );
+  if (hasEmptyStart) return null;
   const times = events
-    .filter((event) => event.kind === 'follows' && event.peer === leader && event.term === term)
+    .filter(({ kind, peer, term }) => kind === 'follows' && peer === period.leader && term === period.term)
     .map(({ time }) => time ?? from);
   return { from, to: times.reduce((latest, time) => (time.ms > latest.ms ? time : latest), from) };
 }
@@ -131,15 +139,13 @@ export function markDowntime(
     ...events.flatMap((event) => silentVotersTime(event, running, size - logs.size) ?? []),
   ];
   const withLeader = events.filter((event) => event.isByLeader || WITH_LEADER.has(event.kind));
-  const emptyStarts = events.filter(({ kind, term }) => kind === 'starts' && term === 0);
 
   function knownParts(period: LeaderPeriod): readonly LeaderPeriod[] {
     if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
-    // A cluster that is set up anew can repeat a term. A start in term 0, or one of the leader, may be that.
-    const isAnew = emptyStarts.some(({ time }) => time && time.ms > period.from.ms && time.ms <= period.to.ms);
     const leader = members[[...logs.keys()].indexOf(period.leader ?? '')];
-    const confirmed = leader && !isAnew ? subtract(confirmedTime(period, withLeader), leader.restarts) : [];
-    const gaps = subtract(period, [...alive, ...confirmed]);
+    const confirmed = leader && confirmedTime(period, events);
+    // A restart in the leader's own log overrides what a follower's line implies.
+    const gaps = subtract(period, confirmed ? [...alive, ...subtract(confirmed, leader.restarts)] : alive);
     const downtime = gaps.filter((gap) => restarts.some((restart) => overlap(gap, restart)));
     // The leader may have died too, so its period goes on only if a line shows a leader again.
     const parts = subtract(period, downtime).filter(

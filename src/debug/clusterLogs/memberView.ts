@@ -154,8 +154,8 @@ const afterLast = (events: readonly LogEvent[], test: (event: LogEvent) => boole
 const hadLeader = ({ kind, peer }: LogEvent): boolean => WITH_LEADER.has(kind) || (kind === 'times-out' && !!peer);
 
 /**
- * Returns the panics about lost entries that stand right before the message by which the last leader is known. That
- * message can cause them, and lines with the same time, or none, may have the newest first.
+ * Returns the panics about lost entries that precede the last leader's first message, but have the same time as it, or
+ * none. Such lines may be in reverse order, so the message may have caused the panic.
  */
 function panicsBeforeLeader(events: readonly LogEvent[]): LogEvent[] {
   const at = events.findLastIndex(hadLeader);
