@@ -67,6 +67,17 @@ it('gives no credit for a solution that the page has played', async () => {
   expect(tries()).toEqual([{ stop: 3, moves: null }]);
 });
 
+it('tells a try that was made from one that was given up, also after a reload', async () => {
+  const question = await page(LESSON_TEXT, 2);
+  const goal = await page(LESSON_TEXT, 3);
+  expect([question.state().firstTry, goal.state().firstTry]).toEqual([null, null]);
+  question.help(1);
+  goal.help(null, 1);
+  expect([question.state().firstTry, goal.state().firstTry]).toEqual(['made', 'given up']);
+  const reloaded = [await page(LESSON_TEXT, 2), await page(LESSON_TEXT, 3)];
+  expect(reloaded.map(({ state }) => state().firstTry)).toEqual(['made', 'given up']);
+});
+
 it('doesn’t carry a choice into another lesson, and stores nothing of a preview', async () => {
   const { session, help, tries } = await page(LESSON_TEXT, 2, true);
   help(0);
