@@ -2,6 +2,7 @@
 // are made of the same SVG.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { hasRsvg } from '../../scripts/setup.mjs';
 import { expect, test } from '../support/fixtures.ts';
@@ -11,6 +12,16 @@ const SLIDE = { width: 1280, height: 720 };
 
 // A screenshot then has the size of the PNG.
 test.use({ viewport: SLIDE, deviceScaleFactor: 2, colorScheme: 'light' });
+
+// A saved picture names Courier New for drawing programs, and hides it from browsers. That doesn't hide a clone of it,
+// from which the PNG would take a narrower "→" than the Chinese preview has. So this browser gets no such font.
+const FONTCONFIG_FILE = join(import.meta.dirname, '../support/withoutCourierClones.conf');
+test.use({
+  launchOptions: [
+    ({ launchOptions }, use) => use({ ...launchOptions, env: { ...process.env, FONTCONFIG_FILE } }),
+    { scope: 'worker' },
+  ],
+});
 
 const LONG_NOTE = `raft 1
 title ${'A title that goes on and on. '.repeat(4)}${'标题很长'.repeat(10)}
