@@ -12,6 +12,9 @@ import { meanFrameCost } from './trace.ts';
 const WARM_UP_MS = 6000;
 const MEASURE_MS = 6000;
 
+/** Frames that leave the thread mostly idle gain less from a fast machine than the calibration page does. */
+const LIGHT_FRAME_POWER = 0.5;
+
 /** Starts a run in the page at `url`. */
 type Start = (page: Page, url: string) => Promise<void>;
 
@@ -40,10 +43,11 @@ function playFrom(text: string, moment: Pick<World, 'step' | 'now'>): Start {
 
 export const heartbeats: Benchmark = {
   name: 'main thread per frame, a new cluster with only heartbeats',
-  budget: 8.3,
+  budget: 6,
   aim: 4.7,
   unit: 'ms',
   calibration: 'page',
+  scalingPower: LIGHT_FRAME_POWER,
   run: () =>
     measure(async (page, url) => {
       await page.goto(`${url}?area=play`);
@@ -78,9 +82,10 @@ const LATE_STEP = 100_100;
 
 export const longStory: Benchmark = {
   name: 'main thread per frame, 100,000 steps after the last action',
-  budget: 15.4,
+  budget: 12.5,
   unit: 'ms',
   calibration: 'page',
+  scalingPower: LIGHT_FRAME_POWER,
   run() {
     let world = momentWith(0, CUT_OFF, 0);
     while (world.step < LATE_STEP) world = step(world).world;

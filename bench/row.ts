@@ -14,6 +14,8 @@ export interface Benchmark {
   readonly unit: string;
   /** What scales the budget of a time or a speed to this machine. The default is `loop`. */
   readonly calibration?: Calibration;
+  /** The budget scales with this power of the calibration. The default is 1. */
+  readonly scalingPower?: number;
   /** Runs the benchmark in a fresh thread, so that earlier benchmarks don't affect the JIT compiler. */
   readonly isAlone?: true;
   /** The result is a speedup factor, so more is better. */
@@ -35,8 +37,8 @@ export const calibrationOf = (row: Benchmark): Calibration => row.calibration ??
 
 /** What a time or a speed would be at the reference speed. `probe` is the speed of the row's calibration here. */
 function calibrated(row: Benchmark, measured: number, probe: number): number {
-  const { unit } = row;
-  const slowness = REFERENCE_SPEEDS[calibrationOf(row)] / probe;
+  const { unit, scalingPower = 1 } = row;
+  const slowness = (REFERENCE_SPEEDS[calibrationOf(row)] / probe) ** scalingPower;
   if (unit.endsWith('/s')) return measured * slowness;
   return unit === 'ms' || unit === 's' ? measured / slowness : measured;
 }
