@@ -1,6 +1,17 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { bySuite, LONG, propertySuites } from './suites.ts';
+import { afterEach, expect, it, vi } from 'vitest';
+import { byBreadth, bySuite, LONG, propertySuites } from './suites.ts';
+
+afterEach(() => void vi.unstubAllEnvs());
+
+it('chooses the full breadth only with the switch, and refuses a value that it doesn’t know', () => {
+  const chosen = (setting) => {
+    vi.stubEnv('FULL_BREADTH', setting);
+    return byBreadth({ sample: 'some', full: 'all' });
+  };
+  expect([undefined, '', '0', '1'].map(chosen)).toEqual(['some', 'some', 'some', 'all']);
+  expect(() => chosen('yes')).toThrow('Set it to 1');
+});
 
 it('puts each row of a table into one suite', () => {
   expect(bySuite(['a', 'b', 'c'], (_, i) => i === 1)).toEqual([
@@ -9,7 +20,11 @@ it('puts each row of a table into one suite', () => {
   ]);
 });
 
-it('runs each case of a property in one suite', () => {
+it.each([
+  ['1', 30],
+  ['0', 10],
+])('with FULL_BREADTH=%s, runs each of a property’s first %i cases in one suite', (setting, count) => {
+  vi.stubEnv('FULL_BREADTH', setting);
   const casesOf = (runs) => {
     const cases = [];
     fc.assert(
@@ -21,5 +36,5 @@ it('runs each case of a property in one suite', () => {
   const all = { seed: 5, numRuns: 30 };
   const [quick, long] = propertySuites(all).map(([runs]) => casesOf(runs));
   expect(quick).toHaveLength(3);
-  expect([...quick, ...long]).toEqual(casesOf(all));
+  expect([...quick, ...long]).toEqual(casesOf(all).slice(0, count));
 });

@@ -4,12 +4,14 @@ on:
   push:
     branches: [main]
   pull_request:
-  # The recorder patches Go's runtime, so a new release of Go can break it without a commit here.
+  # The weekly run has the full breadth. It also notices if a new release of Go breaks the recorder, which patches Go's runtime.
   schedule:
     - cron: '17 4 * * 1'
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  FULL_BREADTH: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '1' || '0' }}
 concurrency:
   group: tests-${{ github.ref }}-${{ github.event_name }}
   cancel-in-progress: true
@@ -21,8 +23,8 @@ jobs:
       image: node:20-bookworm
       # Browsers need more shared memory than a container has by default, and leave processes for init to collect.
       options: --init --shm-size=2g
-    # CONTRIBUTING.md says how long two cores need.
-    timeout-minutes: 90
+    # About twice what the full breadth takes on two slow cores (CONTRIBUTING.md).
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
       # It calls `npm run setup`, `npm test` and `npm run test:long`.
@@ -36,7 +38,7 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -53,7 +55,7 @@ jobs:
       matrix:
         node: ['20.19.0', latest]
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -68,10 +70,12 @@ jobs:
       - run: npm test
       # `npm start`, and installing the package from its archive and from a git URL.
       - run: npx playwright test install
+        env:
+          FULL_BREADTH: '1'
   # The other jobs use a Go that the recorder is known to work with, so a new release can fail only this one.
   newest-go:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -2,6 +2,7 @@
 // With E2E_PICTURES=folder, a screenshot of each is saved there.
 import type { Page } from '@playwright/test';
 import { hasChineseFont } from '../../scripts/setup.mjs';
+import { byBreadth } from '../../scripts/suites.ts';
 import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
 import { sampleLogLines } from '../../src/debug/clusterLogs/logs.fixture.ts';
 import { t } from '../../src/translations/translate.ts';
@@ -42,8 +43,9 @@ async function look({ page, frames }: Playground, place: string): Promise<void> 
   if (PICTURES) await page.screenshot({ path: `${PICTURES}/${test.info().project.name}-${place}.jpg`, quality: 85 });
 }
 
-// The chapters take turns on the two screens. learn/stops.spec.ts has every stop on both, in English.
+// The chapters take turns on the two screens. learn/stops.spec.ts has every stop in English.
 for (const [i, chapter] of CHAPTERS.entries()) {
+  if (!PICTURES && i % byBreadth({ sample: 3, full: 1 }) !== 0) continue;
   test(`every stop is in Chinese: ${chapter.id}`, { tag: i % 2 ? [] : '@phone-only' }, async ({ playground }) => {
     await readInChinese(playground.page, chapter, i % 2 ? 4 : 3, (place) => look(playground, place));
   });

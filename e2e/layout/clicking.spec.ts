@@ -1,6 +1,7 @@
 // A visitor who clicks at random. After every click, no text may be covered or cut off, and no part of the page may have failed.
 // `CLICKING_SEEDS=1..40 npx playwright test clicking` sends more of them.
 import type { Page } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
 import { LESSONS } from '../../src/content/lessons/lessons.ts';
 import { PRESETS } from '../../src/content/presets/presets.ts';
 import { rand } from '../../src/engine/base/rand.ts';
@@ -9,7 +10,8 @@ import { findOverlaps, findUnreadableTexts } from '../support/looks.ts';
 import { SCREENS } from '../support/screens.ts';
 import { findStaleTexts, translatePage } from '../support/translator.ts';
 
-const [FIRST = 1, LAST = FIRST] = (process.env.CLICKING_SEEDS ?? '1..4').split('..').map(Number);
+const SEEDS = process.env.CLICKING_SEEDS ?? byBreadth({ sample: '1', full: '1..4' });
+const [FIRST = 1, LAST = FIRST] = SEEDS.split('..').map(Number);
 
 /** About as many as a person makes in a minute and a half. */
 const CLICKS = 35;

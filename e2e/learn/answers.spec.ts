@@ -1,6 +1,7 @@
 // The answers fit a phone, a laptop and a projector. ANSWERS=ID,ID chooses rows, ANSWERS_LANG=zh the language, and
 // ANSWER_SHOTS=FOLDER saves a picture of each stop.
 import type { Page } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
 import type { Question } from '../../src/content/questions/question.ts';
 import { QUESTIONS } from '../../src/content/questions/questions.ts';
 import { t } from '../../src/translations/translate.ts';
@@ -87,11 +88,13 @@ async function checkRow(playground: Playground, question: Question, sizes: reado
 
 /**
  * Every answer is checked on the phone, which has the least room, and every answer with a picture on the laptop too. Otherwise, the
- * laptop and the projector each get a quarter of the answers.
+ * laptop and the projector each get a quarter of the answers. The sample takes only every fifth answer beyond the phone.
  */
 function sizesOf(question: Question): readonly Size[] {
   if (ANSWERS || ANSWER_SHOTS) return SIZES;
-  const turn = QUESTIONS.indexOf(question) % 4;
+  const index = QUESTIONS.indexOf(question);
+  if (index % byBreadth({ sample: 5, full: 1 }) !== 0) return ['phone'];
+  const turn = index % 4;
   if (question.clip || question.chart) return turn === 0 ? SIZES : ['phone', 'laptop'];
   return turn < 2 ? ['phone'] : ['phone', turn === 2 ? 'laptop' : 'projector'];
 }

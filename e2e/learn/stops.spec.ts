@@ -2,6 +2,8 @@
 // choices are in sight, and the layout is clean. A projector shows every server, entry and word of a decision that a phone shows.
 // At 16:9, each question also gets its longest wrong answer.
 // LESSONS=ID,ID chooses lessons (`test` for the chapters' tests), and E2E_PICTURES=FOLDER saves a picture of each stop.
+
+import { byBreadth } from '../../scripts/suites.ts';
 import { builtInScenario } from '../../src/content/builtInScenario.ts';
 import { CHAPTERS } from '../../src/content/lessons/lessons.ts';
 import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
@@ -16,6 +18,9 @@ import { SCREENS } from '../support/screens.ts';
 
 const { E2E_PICTURES: PICTURES, LESSONS } = process.env;
 const isChosen = ({ id }: { id: string }) => LESSONS?.split(',').includes(id) ?? true;
+
+/** How many lessons of each chapter the laptop and the projectors get. The phone gets all, because it has the least room. */
+const LESSONS_ON_LARGE_SCREENS = LESSONS || PICTURES ? Infinity : byBreadth({ sample: 1, full: Infinity });
 
 /** The sentences of a lesson's stops. */
 const sentencesOf = (lesson: string) =>
@@ -128,7 +133,7 @@ for (const chapter of CHAPTERS) {
     const faults: string[] = [];
     const device = isMobile ? 'phone' : 'laptop';
     for (const [place, { id, text, link }] of lessons.entries()) {
-      if (!isChosen({ id })) continue;
+      if (!isChosen({ id }) || (!isMobile && place >= LESSONS_ON_LARGE_SCREENS)) continue;
       const sentences = sentencesOf(text).map((one) => (isMobile ? one.replace('Click', 'Tap') : one));
       const worlds = lessonPausesOf(builtInScenario(text)).map(({ world }) => world);
       const check = async (stop: number, screen: string, isAnswered = false): Promise<void> => {

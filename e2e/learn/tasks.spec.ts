@@ -1,11 +1,13 @@
 // A lesson's tasks with motion on: each leads on, whatever the reader does meanwhile, and nothing opens unasked.
 // `READER_SEEDS=1..20 npx playwright test learn/tasks` sends more readers.
 import type { Locator } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
 import { expectStop, FIRST_STOPS, firstLessonAt, goalWith } from '../support/firstLesson.ts';
 import { expect, test } from '../support/fixtures.ts';
 
-const [FIRST = 1, LAST = FIRST] = (process.env.READER_SEEDS ?? '1..2').split('..').map(Number);
+const SEEDS = process.env.READER_SEEDS ?? byBreadth({ sample: '1', full: '1..2' });
+const [FIRST = 1, LAST = FIRST] = SEEDS.split('..').map(Number);
 const inWords = { useInnerText: true };
 const UNASKED = '[role=menu], .term-meaning, .notice, .lesson-hints li, .lesson-left';
 

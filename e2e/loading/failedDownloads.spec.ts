@@ -1,5 +1,6 @@
-// Fails each file of three journeys in turn. The user does what the page still allows, and none of that may be lost.
+// Fails the files of three journeys in turn. The user does what the page still allows, and none of that may be lost.
 import type { Locator, Page } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
 import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
 import { decodeLink } from '../../src/links/link.ts';
 import { expectStop } from '../support/firstLesson.ts';
@@ -7,6 +8,12 @@ import { expect, playgroundOn, test } from '../support/fixtures.ts';
 import { homeworkAt, storedStop, storedTries } from '../support/storedWork.ts';
 
 const PHONE = { tag: '@phone-only' };
+
+/** The sample has the files whose failure has done harm before, a worker's file, and the code of each journey's control. */
+const FAILING_FILES = byBreadth({
+  sample: /\/(permalink|visits|thread|learn|play)-.*\.js$|\/(index|learn|verdicts)-.*\.css$/,
+  full: /./,
+});
 
 interface Journey {
   readonly address: string;
@@ -78,7 +85,9 @@ for (const [name, { address, control, isDone, isStored }] of Object.entries(JOUR
     await pressIfPossible(page, control(page));
     await isDone(page);
     expect(files.size).toBeGreaterThan(15);
+    expect([...files].filter((file) => FAILING_FILES.test(file)).length).toBeGreaterThan(4);
     for (const file of files) {
+      if (!FAILING_FILES.test(file)) continue;
       await test.step(file, async () => {
         await leave(page);
         await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);

@@ -1,5 +1,6 @@
 // Shared links, offline use and updates on imitations of the common hosts.
 import type { Page } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
 import { expect, test } from '../support/fixtures.ts';
 import { HOSTS, type StaticHost, startHost } from '../support/staticHost.ts';
 
@@ -47,7 +48,8 @@ function withoutScope(code: string): string {
   return edited;
 }
 
-for (const name of HOST_NAMES) {
+// The sample has both redirects that have broken links: one drops `.html`, and one also turns the path into lower case.
+for (const name of byBreadth<typeof HOST_NAMES>({ sample: ['Cloudflare Pages', 'Netlify'], full: HOST_NAMES })) {
   test(`${name}: a shared Chinese question opens, and again without a network`, async ({ page }) => {
     host.name = name;
     await visit(page, QUESTION);

@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { byBreadth } from '../../scripts/suites.ts';
 import { expect, test } from '../support/fixtures.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -135,20 +136,22 @@ test('the archive of npm pack has every tool, and opens files and links in its p
   await expect(findings).toBeVisible();
 });
 
-test('a git URL gives a package that serves the page', async ({ playground, page }) => {
-  // A repository of its own, so that changes that aren't committed yet are tested, too.
-  const repository = copyRepository({ linksModules: false });
-  must(repository, 'git', 'init', '-q');
-  must(repository, 'git', 'add', '.');
-  const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false'];
-  must(repository, 'git', ...settings.flatMap((setting) => ['-c', setting]), 'commit', '-qm', 'test');
-  install('--allow-git=all', `git+${pathToFileURL(repository).href}`);
+// This is the archive's package again, which npm builds from a clone.
+if (byBreadth({ sample: false, full: true }))
+  test('a git URL gives a package that serves the page', async ({ playground, page }) => {
+    // A repository of its own, so that changes that aren't committed yet are tested, too.
+    const repository = copyRepository({ linksModules: false });
+    must(repository, 'git', 'init', '-q');
+    must(repository, 'git', 'add', '.');
+    const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false'];
+    must(repository, 'git', ...settings.flatMap((setting) => ['-c', setting]), 'commit', '-qm', 'test');
+    install('--allow-git=all', `git+${pathToFileURL(repository).href}`);
 
-  expect(npx('scenario', '--help')).toMatch(/^npx raft-playground scenario FILE/);
-  expect(run('scenario', 'first-election')).toMatchObject(said(0, /^ok/));
-  await page.goto(await start('serve'));
-  await expect(playground.node('n1')).toBeVisible();
-});
+    expect(npx('scenario', '--help')).toMatch(/^npx raft-playground scenario FILE/);
+    expect(run('scenario', 'first-election')).toMatchObject(said(0, /^ok/));
+    await page.goto(await start('serve'));
+    await expect(playground.node('n1')).toBeVisible();
+  });
 
 test('in a clone, help needs no build, and the tools work after Ctrl+C, npm run build and npm start', async ({
   playground,

@@ -1,9 +1,12 @@
 // A user's run survives every way of leaving it. `JOURNEY_SEEDS=1..40 npx playwright test journeys` tries more ways.
+
+import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
 import { expectStop, FIRST_STOPS, firstLessonAt } from '../support/firstLesson.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
-const [FIRST = 1, LAST = FIRST] = (process.env.JOURNEY_SEEDS ?? '1..4').split('..').map(Number);
+const SEEDS = process.env.JOURNEY_SEEDS ?? byBreadth({ sample: '1', full: '1..4' });
+const [FIRST = 1, LAST = FIRST] = SEEDS.split('..').map(Number);
 
 const MOVES = 40;
 

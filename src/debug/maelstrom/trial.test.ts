@@ -1,7 +1,7 @@
 // Runs of the tutorial's Raft, inside this process.
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, LONG, longUnless } from '../../../scripts/suites.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { print } from '../../scenario/print.ts';
 import { AGREES, mockLaunch, scenarioIn } from './mock.fixture.ts';
@@ -39,7 +39,7 @@ describe('a correct Raft', () => {
 
   for (const [first, last] of [
     [1, 2],
-    [3, 60],
+    [3, byBreadth({ sample: 14, full: 60 })],
   ] as const)
     it(`gets no alarm in short runs of the seeds ${first} to ${last}`, longUnless(first === 1), async () => {
       for (let seed = first; seed <= last; seed++) {

@@ -1,6 +1,6 @@
 // A state machine that takes time: what waits for it, and what doesn't.
 import { expect, it } from 'vitest';
-import { longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, longUnless } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { loadJobBook } from '../../content/books/books.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -164,9 +164,11 @@ it.each([1, 2, 3])('entries take their time one after another, and say how long 
 /** Slow tests on a reliable network. Other tests of their suites put a similar load on an unreliable one. */
 const REPEATED = /^(3[AB]|KV4[BC]|4B|5[AC])\/.*(concurrent(-[13])?|many-clients|persist-partition|-reliable.*)$/;
 
-for (const lab of LABS) {
+const QUICK_LAB = 'KV4B/one-partition';
+
+for (const lab of LABS.filter(({ id }, i) => id === QUICK_LAB || i % byBreadth({ sample: 3, full: 1 }) === 0)) {
   if (lab.suite.startsWith('Raft') || REPEATED.test(lab.id) || builtInScenario(lab.text).setup.servers === 0) continue;
-  it(`the lab test ${lab.id} passes with slow applying`, longUnless(lab.id === 'KV4B/one-partition'), async () => {
+  it(`the lab test ${lab.id} passes with slow applying`, longUnless(lab.id === QUICK_LAB), async () => {
     const scenario = labScenario(lab, 1);
     const setup = { ...scenario.setup, apply: [1, 3] } as const;
     const { failures, violations } = runTrial({ ...scenario, setup }, { until: null, data: await loadJobBook(setup) });

@@ -1,7 +1,7 @@
 // Every preset runs to its end with everything that it expects, on its own seed and on others.
 
 import { describe, expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import { type HeadlessResult, runHeadless } from '../../cli/scenarios/headless.ts';
 import { loadJobBook } from '../../content/books/books.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
@@ -13,7 +13,7 @@ import { parse } from '../../scenario/parse.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
 
-const SEEDS = [2, 3, 4];
+const SEEDS = byBreadth({ sample: [2], full: [2, 3, 4] });
 
 const BOOKS = await loadJobBook({ job: DEFAULT_JOB });
 

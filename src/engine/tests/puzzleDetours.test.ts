@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { assert, describe, expect, it } from 'vitest';
-import { bySuite, longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, bySuite, longUnless } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { LINKED_TEXTS } from '../../links/linkedTexts.ts';
 import type { Event } from '../../model/event.ts';
@@ -271,7 +271,7 @@ describe.each(CASES)('generated wins of $bug', ({ bug, other }) => {
     expect(isWon(after(startOf(written), solutionOf(written)))).toBe(true);
   }
 
-  for (const [[count = 0], suite] of bySuite([1, 50], (n) => n === 1)) {
+  for (const [[count = 0], suite] of bySuite([1, byBreadth({ sample: 10, full: 50 })], (n) => n === 1)) {
     it(`are explained by their own decision, and were never out of reach: the first ${count}`, suite, () => {
       const start = startOf(puzzle);
       const wins = new Set<string>();

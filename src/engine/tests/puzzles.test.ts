@@ -1,7 +1,7 @@
 // Each puzzle can be won in several ways, but not by accident, and never on correct Raft.
 
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { byBreadth, bySuite } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { PUZZLES_CHAPTER } from '../../content/lessons/puzzles.ts';
 import { NEVER } from '../../model/base/ids.ts';
@@ -80,7 +80,7 @@ describe.each(CASES)('puzzle-$bug', ({ bug, other, harm, decision }) => {
     expect(isGoalOpen(world.director)).toBe(true);
   });
 
-  for (const [[count = 0], suite] of bySuite([10, 300], (n) => n === 10)) {
+  for (const [[count = 0], suite] of bySuite([10, byBreadth({ sample: 60, full: 300 })], (n) => n === 10)) {
     it(`does no harm without its bug in ${count} sequences of offered moves`, suite, () => {
       const start = startOf(withoutBugs(puzzle));
       for (let seed = 1; seed <= count; seed++) {

@@ -1,7 +1,7 @@
 // The store does what its clients were told, whatever the keys and the network, and the checks agree.
 
 import { describe, expect, it } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { byBreadth, bySuite } from '../../../scripts/suites.ts';
 import { toArray } from '../../model/base/list.ts';
 import { KV_OP_TYPES } from '../../model/kv/kv.ts';
 import { KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
@@ -191,7 +191,7 @@ function randomScript(seed: number): string {
     await answered; end`;
 }
 
-const SEEDS = Array.from({ length: 15 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: byBreadth({ sample: 4, full: 15 }) }, (_, i) => i + 1);
 
 for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed === 3)) {
   it.each(seeds)('correct Raft passes every check at every step of random requests (seed %i)', suite, (seed) => {

@@ -1,6 +1,6 @@
 // What the sentences say of the servers is so, also when a bug misleads them.
 import { expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import { bugScenario } from '../../content/bugs/bugScripts.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import { NEVER } from '../../model/base/ids.ts';
@@ -144,7 +144,7 @@ it('every claim is true at every tenth step of the random runs 0 to 5', () => {
   expect(checkClaims(0, 10)).toBeGreaterThan(100);
 });
 
-for (let first = 0; first < 30; first += 6)
+for (let first = 0; first < byBreadth({ sample: 6, full: 30 }); first += 6)
   it(`every claim is true at every step of the random runs ${first} to ${first + 5}`, LONG, () => {
     expect(checkClaims(first, 1)).toBeGreaterThan(1000);
   });

@@ -1,6 +1,6 @@
 // The two ends of a message, held against the events of random runs.
 import { expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import type { Event } from '../../model/event.ts';
 import { type Envelope, messageId } from '../../model/network/message.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -88,7 +88,9 @@ function checkSeeds(first: number, last: number) {
 
 it('finds both ends of the messages of random runs', () => checkSeeds(1, 4));
 
-it('finds both ends of the messages of many more runs', LONG, () => checkSeeds(5, 100));
+it('finds both ends of the messages of many more runs', LONG, () =>
+  checkSeeds(5, byBreadth({ sample: 20, full: 100 })),
+);
 
 it.each([
   ['flying', 'delay n1>n2@0 5000'],

@@ -1,6 +1,6 @@
 // A scenario reads like a table of contents, and looking ahead changes nothing in its run.
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { bySuite } from '../../../scripts/suites.ts';
+import { byBreadth, bySuite } from '../../../scripts/suites.ts';
 import { PRESETS } from '../../content/presets/presets.ts';
 import {
   currentSection,
@@ -56,9 +56,10 @@ async function opened(text: string) {
 }
 
 const HEADED = PRESETS.filter(({ text }) => hasHeadings(read(text).script));
+const CHECKED = HEADED.filter(({ id }, i) => id === 'figure-8' || i % byBreadth({ sample: 4, full: 1 }) === 0);
 const FIGURE_8 = PRESETS.find(({ id }) => id === 'figure-8')!.text;
 
-for (const [presets, suite] of bySuite(HEADED, ({ id }) => id === 'figure-8'))
+for (const [presets, suite] of bySuite(CHECKED, ({ id }) => id === 'figure-8'))
   it.each(presets)('each caption of $id leads to the world that playing has there', suite, async ({ text }) => {
     const { session, state, told, load } = await opened(text);
     const { later } = await told();

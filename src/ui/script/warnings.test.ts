@@ -1,7 +1,7 @@
 // A warning blames only a script that missed its aim, and its advice ends it.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { warningLines } from '../../cli/scenarios/scenarioReport.ts';
 import { checked, LED, noteOf } from './checked.fixture.ts';
@@ -130,6 +130,6 @@ it('on random scripts, following any advice ends its warning', { ...LONG, timeou
       expect(kind === 'repair' ? fresh.filter(isOwn) : fresh, `line ${line}`).toEqual([]);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  fc.assert(property, { seed: 1, numRuns: byBreadth({ sample: 100, full: 400 }) });
   expect([...seen].sort()).toEqual(['arrival', 'check', 'repair']);
 });

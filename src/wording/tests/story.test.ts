@@ -1,6 +1,6 @@
 // A story is true and complete, and doesn't depend on how the user got to its moment.
 import { expect, it } from 'vitest';
-import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, LONG, longUnless } from '../../../scripts/suites.ts';
 import { type RandomInt, randomCommand } from '../../engine/tests/randomCommand.fixture.ts';
 import { simulatedSource } from '../../engine/timeline/source.ts';
 import { createTimeline, seek, type Timeline } from '../../engine/timeline/timeline.ts';
@@ -92,8 +92,20 @@ for (const [name, first, last, isQuick, kinds] of [
   ['random runs', 1, 44, false, [...USUAL, ...RARE, ...REASONS, ...REMARKS, ...OF_WORK]],
   ['faults during writes and elections', 1, 2, true, [...ALL_HAZARDS, ...USUAL]],
   ['faults during writes and elections', 3, 84, false, [...ALL_HAZARDS, ...OF_FAULTS]],
-  ['a crash 5 to 65 ms after a write', 1, 100, false, ['inherited', 'wentTo', 'retried']],
-  ['faults that take a majority', 1, 80, false, ['inherited', 'retried', 'waited', 'failedByVotes', 'deposed']],
+  [
+    'a crash 5 to 65 ms after a write',
+    1,
+    byBreadth({ sample: 30, full: 100 }),
+    false,
+    ['inherited', 'wentTo', 'retried'],
+  ],
+  [
+    'faults that take a majority',
+    1,
+    byBreadth({ sample: 30, full: 80 }),
+    false,
+    ['inherited', 'retried', 'waited', 'failedByVotes', 'deposed'],
+  ],
 ] as const)
   it(`each line is true, and none is missing: ${name} (seeds ${first} to ${last})`, {
     ...longUnless(isQuick),

@@ -1,6 +1,6 @@
 // No answer is told above an action that it needed, and a client's answers stand in their order.
 import { expect, it } from 'vitest';
-import { LONG, longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, LONG, longUnless } from '../../../scripts/suites.ts';
 import { toArray } from '../../model/base/list.ts';
 import { stageBlock } from '../story/blocks.ts';
 import { newestText } from '../story/episodeRows.ts';
@@ -18,13 +18,15 @@ it.each([
   ['nodes 3 clerks 1', 60],
   ['nodes 3 clerks 2', 10],
 ])('holds for any five presses and Heal: %s, %i ms apart', { ...LONG, timeout: 180_000 }, (setup, waitMs) => {
-  const sequences = pressSequences(5).filter((presses) => presses.includes('W'));
+  const sequences = pressSequences(5)
+    .filter((presses) => presses.includes('W'))
+    .filter((_, i) => i % byBreadth({ sample: 7, full: 1 }) === 0);
   expectRightPlaces(sequences, (presses) => pressedRun(setup, `${presses}H`, waitMs));
 });
 
 for (const [first, last] of [
   [1, 4],
-  [5, 320],
+  [5, byBreadth({ sample: 80, full: 320 })],
 ] as const)
   it(`holds with reads, shards and pauses (seeds ${first} to ${last})`, {
     ...longUnless(first === 1),

@@ -1,7 +1,7 @@
 // On every preset, a picture holds exactly the engine's causes, and the causes of a commit or an election hold a majority.
 
 import { describe, expect, it } from 'vitest';
-import { LONG, longUnless } from '../../../../scripts/suites.ts';
+import { byBreadth, LONG, longUnless } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
 import { PRESETS } from '../../../content/presets/presets.ts';
 import { simulatedSource } from '../../../engine/timeline/source.ts';
@@ -48,6 +48,7 @@ describe.each(PRESETS.map(({ id, text }, i) => [id, text, i] as const))('the pre
   it('has right pictures of a commit and an election', longUnless(i % 16 === 0), () =>
     checkPreset(text, 250, (event) => membersOf(event).length > 0 || event.type === 'MessageDelivered'),
   );
+  if (i % byBreadth({ sample: 3, full: 1 }) !== 0) return;
   it('has right pictures of every kind of event', LONG, () => checkPreset(text, 2000, () => true));
 });
 

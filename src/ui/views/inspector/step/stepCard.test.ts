@@ -1,7 +1,7 @@
 // Compares the card of every step of random runs with the step's transcript, and with the worlds around it.
 
 import { expect, it } from 'vitest';
-import { LONG, longUnless } from '../../../../../scripts/suites.ts';
+import { byBreadth, LONG, longUnless } from '../../../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../../../cli/randomRuns/faultScenario.ts';
 import { randomShardScenario } from '../../../../cli/randomRuns/shardScenario.ts';
 import { PRESETS } from '../../../../content/presets/presets.ts';
@@ -128,6 +128,8 @@ function checkStep(step: LastStep & { isByHand: boolean }) {
   }
 }
 
+const SEEDS = byBreadth({ sample: [2, 3], full: [2, 3, 4, 5, 6, 7, 8, 9] });
+
 const RUNS = {
   'faults and disks': randomFaultScenario,
   shards: randomShardScenario,
@@ -139,7 +141,7 @@ for (const [name, scenario] of Object.entries(RUNS)) {
     for (const step of stepsOf(scenario(1), 250, 1)) checkStep(step);
   });
 
-  it.each([2, 3, 4, 5, 6, 7, 8, 9])(`each card agrees with the transcript of ${name}, seed %i`, LONG, (seed) => {
+  it.each(SEEDS)(`each card agrees with the transcript of ${name}, seed %i`, LONG, (seed) => {
     for (const step of stepsOf(scenario(seed), 2500, seed)) checkStep(step);
   });
 }
