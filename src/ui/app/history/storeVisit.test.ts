@@ -13,7 +13,8 @@ it.each([
   { name: 'a restored page that fails to open keeps its visit', isRestored: true, fault: OPENING_FAILURE, step: '5' },
   { name: 'a new page that fails to open drops the old visit', isRestored: false, fault: OPENING_FAILURE },
 ])('$name', ({ isRestored, fault, step }) => {
-  const slot = STORAGE_KEYS.visit(0);
+  // Other tests can leave the first entries in memory, which would hide the stored one.
+  const slot = STORAGE_KEYS.visit(9000);
   const stored = new Map([[slot.key, '{"version":1,"link":"v=1&p=figure-8&at=5.0"}']]);
   vi.stubGlobal('sessionStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
