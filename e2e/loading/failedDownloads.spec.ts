@@ -9,7 +9,7 @@ import { homeworkAt, storedStop, storedTries } from '../support/storedWork.ts';
 
 const PHONE = { tag: '@phone-only' };
 
-/** The sample has the files whose failure has done harm before, a worker's file, and the code of each journey's control. */
+/** The sample has the files whose failure has done harm before, a worker's file, and the code of Learn and Play. */
 const FAILING_FILES = byBreadth({
   sample: /\/(permalink|visits|thread|learn|play)-.*\.js$|\/(index|learn|verdicts)-.*\.css$/,
   full: /./,
