@@ -26,6 +26,7 @@ const MODULES = {
   opening: () => import('./opening.ts'),
   link: () => import('./link.ts'),
   importers: () => import('./importers.ts'),
+  clusterLogs: () => import('./clusterLogs.ts'),
   recording: () => import('./recording.ts'),
   recorder: () => import('./recorder.ts'),
   anyLanguage: () => import('./anyLanguage.ts'),

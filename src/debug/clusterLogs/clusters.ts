@@ -10,6 +10,7 @@ import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from 
 import type { ClusterLogFile } from './logFile.ts';
 import { type MemberLog, splitLogsByMember } from './memberLogs.ts';
 import { isVoteRequest } from './memberView.ts';
+import { addUnfinishedStarts } from './processStarts.ts';
 import {
   type ClusterLogWarning,
   ELECTION_SIGNS,
@@ -127,7 +128,10 @@ function hasWarnings(lines: readonly LogEvent[]): boolean {
 function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]): LoggedCluster {
   const { system } = written[0] as MemberLog;
   const logs = groupBy(written, ({ member }) => member);
-  const events = new Map([...logs].map(([member, pieces]) => [member, addImpliedLeaders(joinMemberLogs(pieces))]));
+  const names = new Set(written.map(({ lines }) => lines[0]?.file));
+  const files = all.filter(({ name }) => names.has(name));
+  const joined = new Map([...logs].map(([member, pieces]) => [member, addImpliedLeaders(joinMemberLogs(pieces))]));
+  const events = addUnfinishedStarts(system, joined, files);
   const spans = [...logs].flatMap(([member, pieces]) => {
     const lines = (events.get(member) ?? []).filter(({ kind }) => !STATUS_KINDS.has(kind));
     return splitIntoElectionSpans(
@@ -140,8 +144,6 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
   const members = membersOf(written, logs);
   const { elections, byClock } = mergeElections(spans);
   const size = sizeOf(written) ?? Math.max(3, members.length);
-  const names = new Set(written.map(({ lines }) => lines[0]?.file));
-  const files = all.filter(({ name }) => names.has(name));
   const mixed = new Set(written.flatMap(({ isMixed, lines }) => (isMixed ? (lines[0]?.file ?? []) : [])));
   const remarks: ClusterLogWarning[] = [
     ...conflicts(elections, spans),
@@ -155,7 +157,7 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
     id: clusterIdIn(written),
     files: files.map(({ name }) => name),
     members,
-    status: { ...status, periods: markDowntime(status.periods, events, files, members.length) },
+    status: { ...status, periods: markDowntime(system, status.periods, events, files, members.length) },
     elections: elections.map((election) => toLoggedElection(election, system, size)),
     remarks,
   };

@@ -1,36 +1,24 @@
 // Finds the times in which all members with a log may have been dead, as in a power cut. A killed member logs nothing,
 // so only its next start shows that it was gone.
 
-import type { LogEvent, LogEventKind } from './logEvent.ts';
+import { binarySearch } from '../../model/base/binarySearch.ts';
+import { groupBy } from '../../model/base/groupBy.ts';
+import { byStart, type Interval, overlapping, subtract, union } from './intervals.ts';
+import type { LogEvent } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
 import { parseLogTime } from './logTime.ts';
 import { WITH_LEADER } from './memberView.ts';
-import type { LeaderPeriod, LogTime, MemberId } from './report.ts';
+import { BANNERS, STARTUP_KINDS } from './processStarts.ts';
+import type { LeaderPeriod, LogSystem, LogTime, MemberId } from './report.ts';
 import { type TimedLine, timedLines } from './timedLines.ts';
 
-type Interval = Pick<LeaderPeriod, 'from' | 'to'>;
-
-/** Matches a line that etcd, Consul or Nomad logs as its process begins. */
-const BANNER = /etcd Version: |"Running: "|starting an etcd server|==> Starting \w+ agent/;
 /** How long a new process, or the script that starts it, may have been logging before a line shows the start. */
 const STARTUP_MS = 60_000;
-/** A process may log these before its Raft runs. */
-const STARTUP_KINDS: ReadonlySet<LogEventKind> = new Set([
-  'unrecognised',
-  'names',
-  'label',
-  'configuration',
-  'problem',
-  'no-leader',
-  'starts-sealed',
-  'unsealed',
-  'joined',
-]);
 const EARLIEST: LogTime = { text: '', ms: -Infinity };
 const LATEST: LogTime = { text: '', ms: Infinity };
 
-const isStart = ({ kind, text }: LogEvent): boolean =>
-  kind === 'starts' || kind === 'starts-sealed' || BANNER.test(text);
+const isStart = (system: LogSystem, { kind, text }: LogEvent): boolean =>
+  kind === 'starts' || kind === 'starts-sealed' || BANNERS[system].test(text);
 
 /** `lines` end with the first sign of a start. The old process wrote those before the longest pause that ends near it. */
 function endOfOldProcess(lines: readonly TimedLine[], lastRunning: LogTime): LogTime {
@@ -44,12 +32,12 @@ function endOfOldProcess(lines: readonly TimedLine[], lastRunning: LogTime): Log
 }
 
 /** Returns the times from a process's last line until the Raft of a later one runs. */
-function findRestarts(lines: readonly TimedLine[]): Interval[] {
+function findRestarts(system: LogSystem, lines: readonly TimedLine[]): Interval[] {
   const restarts: Interval[] = [];
   let lastRunning = -1;
   let from: LogTime | null = null;
   for (const [i, line] of lines.entries()) {
-    if (isStart(line))
+    if (isStart(system, line))
       from ??= endOfOldProcess(lines.slice(lastRunning + 1, i + 1), lines[lastRunning]?.time ?? EARLIEST);
     if (STARTUP_KINDS.has(line.kind)) continue;
     if (from) restarts.push({ from, to: line.time });
@@ -59,20 +47,17 @@ function findRestarts(lines: readonly TimedLine[]): Interval[] {
   return from ? [...restarts, { from, to: LATEST }] : restarts;
 }
 
-const byStart = (a: Interval, b: Interval): number => a.from.ms - b.from.ms;
-const overlap = (a: Interval, b: Interval): boolean => a.from.ms < b.to.ms && b.from.ms < a.to.ms;
-const contains = ({ from, to }: Interval, { ms }: LogTime): boolean => from.ms <= ms && ms <= to.ms;
+/** Returns the times of the events in ms, in order. */
+const sortedTimes = (events: readonly LogEvent[]): number[] =>
+  events.flatMap(({ time }) => time?.ms ?? []).sort((a, b) => a - b);
 
-/** Returns the parts of `whole` that lie in none of `cuts`. */
-function subtract(whole: Interval, cuts: readonly Interval[]): Interval[] {
-  const parts: Interval[] = [];
-  let { from } = whole;
-  for (const cut of cuts.filter((other) => overlap(whole, other)).sort(byStart)) {
-    parts.push({ from, to: cut.from });
-    if (cut.to.ms > from.ms) from = cut.to;
-  }
-  return [...parts, { from, to: whole.to }].filter((part) => part.from.ms < part.to.ms);
-}
+/** Returns the first of the sorted times for which `holds` is true. It must stay true for all later ones. */
+const firstTime = (times: readonly number[], holds: (ms: number) => boolean): number =>
+  times[binarySearch(times.length, (i) => holds(times[i] as number))] ?? Infinity;
+
+/** Returns the last of a member's lives that has begun by this time. */
+const lifeAt = (lives: readonly Interval[], { ms }: LogTime): Interval | undefined =>
+  lives[binarySearch(lives.length, (i) => (lives[i] as Interval).from.ms > ms) - 1];
 
 /**
  * A follower of hashicorp/raft doesn't log its vote. If a winner has more votes than the running members and the
@@ -84,7 +69,7 @@ function silentVotersTime(
   unlogged: number,
 ): Interval | null {
   if (kind !== 'leads' || !quorum || !time) return null;
-  const ends = running.flatMap((own) => own.findLast(({ from }) => from.ms <= time.ms)?.to ?? []);
+  const ends = running.flatMap((own) => lifeAt(own, time)?.to ?? []);
   const silentSince = ends.filter(({ ms }) => ms < time.ms).sort((a, b) => a.ms - b.ms);
   const from = silentSince.at(-1);
   return from && running.length + unlogged - silentSince.length < quorum ? { from, to: time } : null;
@@ -94,16 +79,13 @@ function silentVotersTime(
  * Returns the time until a follower last named the period's leader and term. The leader has run that long, because it
  * can't lead the same term after a restart. Returns null if a member started in term 0: a new cluster can repeat a term.
  */
-function confirmedTime(period: LeaderPeriod, events: readonly LogEvent[]): Interval | null {
-  const { from } = period;
-  const hasEmptyStart = events.some(
-    ({ kind, term, time }) => kind === 'starts' && term === 0 && time && time.ms > from.ms && contains(period, time),
-  );
-  if (hasEmptyStart) return null;
-  const times = events
-    .filter(({ kind, peer, term }) => kind === 'follows' && peer === period.leader && term === period.term)
-    .map(({ time }) => time ?? from);
-  return { from, to: times.reduce((latest, time) => (time.ms > latest.ms ? time : latest), from) };
+function confirmedTime(
+  { from, to }: Interval,
+  confirmations: readonly LogEvent[],
+  emptyStarts: readonly number[],
+): Interval | null {
+  if (firstTime(emptyStarts, (ms) => ms > from.ms) <= to.ms) return null;
+  return { from, to: confirmations.reduce((latest, { time }) => (time && time.ms > latest.ms ? time : latest), from) };
 }
 
 /**
@@ -111,6 +93,7 @@ function confirmedTime(period: LeaderPeriod, events: readonly LogEvent[]): Inter
  * the number of members, with or without a log.
  */
 export function markDowntime(
+  system: LogSystem,
   periods: readonly LeaderPeriod[],
   logs: ReadonlyMap<MemberId, readonly LogEvent[]>,
   files: readonly ClusterLogFile[],
@@ -120,36 +103,43 @@ export function markDowntime(
   // Most logs have no restart, and needn't be read a second time.
   const ledSince = periods.find(({ leadership }) => leadership === 'leader')?.from;
   if (!ledSince) return periods;
-  const banners = files.flatMap(({ texts }) => texts.filter((text) => BANNER.test(text)));
+  const banners = files.flatMap(({ texts }) => texts.filter((text) => BANNERS[system].test(text)));
   const startTimes = [
-    ...events.filter(isStart).map(({ time }) => time),
+    ...events.filter((event) => isStart(system, event)).map(({ time }) => time),
     ...banners.map((text) => parseLogTime(text, ledSince.ms)),
   ];
   if (!startTimes.some((time) => time && time.ms > ledSince.ms)) return periods;
   const members = timedLines([...logs.values()], files).map((lines) => {
-    const restarts = findRestarts(lines);
+    const restarts = findRestarts(system, lines);
     const starts = [lines[0]?.time ?? LATEST, ...restarts.map(({ to }) => to)];
     const lives = starts.map((from, i) => ({ from, to: restarts[i]?.from ?? lines.at(-1)?.time ?? EARLIEST }));
-    return { restarts, running: lives.filter(({ from, to }) => from.ms <= to.ms) };
+    return { restarts: union(restarts), running: lives.filter(({ from, to }) => from.ms <= to.ms) };
   });
-  const restarts = members.flatMap((member) => member.restarts);
+  const restarts = union(members.flatMap((member) => member.restarts));
   const running = members.map((member) => member.running);
-  const alive = [
+  const alive = union([
     ...running.flat(),
     ...events.flatMap((event) => silentVotersTime(event, running, size - logs.size) ?? []),
-  ];
-  const withLeader = events.filter((event) => event.isByLeader || WITH_LEADER.has(event.kind));
+  ]);
+  const withLeader = sortedTimes(events.filter((event) => event.isByLeader || WITH_LEADER.has(event.kind)));
+  const emptyStarts = sortedTimes(events.filter(({ kind, term }) => kind === 'starts' && term === 0));
+  const confirmations = groupBy(
+    events.filter(({ kind }) => kind === 'follows'),
+    ({ peer, term }) => `${peer} ${term}`,
+  );
 
   function knownParts(period: LeaderPeriod): readonly LeaderPeriod[] {
     if (period.leadership !== 'leader') return period.leadership === 'none' ? [period] : [];
     const leader = members[[...logs.keys()].indexOf(period.leader ?? '')];
-    const confirmed = leader && confirmedTime(period, events);
+    const confirmed =
+      leader && confirmedTime(period, confirmations.get(`${period.leader} ${period.term}`) ?? [], emptyStarts);
     // A restart in the leader's own log overrides what a follower's line implies.
-    const gaps = subtract(period, confirmed ? [...alive, ...subtract(confirmed, leader.restarts)] : alive);
-    const downtime = gaps.filter((gap) => restarts.some((restart) => overlap(gap, restart)));
+    const leaderAlive = confirmed ? subtract(confirmed, leader.restarts) : [];
+    const gaps = subtract(period, union([...overlapping(period, alive), ...leaderAlive]));
+    const downtime = gaps.filter((gap) => overlapping(gap, restarts).length > 0);
     // The leader may have died too, so its period goes on only if a line shows a leader again.
-    const parts = subtract(period, downtime).filter(
-      (part) => part.from === period.from || withLeader.some(({ time }) => time && contains(part, time)),
+    const parts = subtract(period, union(downtime)).filter(
+      (part) => part.from === period.from || firstTime(withLeader, (ms) => ms >= part.from.ms) <= part.to.ms,
     );
     // If the win is the last line before the downtime, its leader keeps a period without length.
     const win = parts[0]?.from === period.from ? [] : [{ from: period.from, to: period.from }];
@@ -158,7 +148,7 @@ export function markDowntime(
 
   const known = periods.flatMap(knownParts);
   const whole = { from: periods[0]?.from ?? LATEST, to: periods.at(-1)?.to ?? LATEST };
-  const unknown = subtract(whole, known).map(
+  const unknown = subtract(whole, union(known)).map(
     (part): LeaderPeriod => ({ leadership: 'unknown', leader: null, term: null, ...part }),
   );
   return [...known, ...unknown].sort(byStart);

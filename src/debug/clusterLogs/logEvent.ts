@@ -67,6 +67,8 @@ export const STATUS_EVENT_KINDS = [
   'disarmed',
   /** Consul, Nomad or Vault has found the other members. */
   'joined',
+  /** The member's next process has begun, and the log doesn't show that its Raft has started. */
+  'begins',
   /** Vault's process has started. Its Raft starts only when it's unsealed. */
   'starts-sealed',
   'unsealed',

@@ -81,6 +81,9 @@ export function nextRole(system: LogSystem, member: MemberId, old: Role, event: 
   const begins = { term, first: event, last: event, isFirstExact: true };
   if (event.problem === 'sealed') return { ...NO_ROLE, ...begins, isFirstExact: hasLeader };
   if (kind === 'unsealed' && old.last?.problem === 'sealed') return { ...old, last: event };
+  // A role ends with its process. A member that had no leader, or was sealed, is no better off in the next one.
+  if (kind === 'begins' && old.role !== 'leaderless' && old.last?.problem !== 'sealed')
+    return { ...NO_ROLE, ...begins, leaderTerm: old.leaderTerm, isFirstExact: false };
   if (kind === 'leads' || kind === 'follows') {
     const leader = kind === 'leads' ? member : (peer ?? member);
     if (hasLeader && leader === old.leader && term === old.term) return old;
@@ -195,7 +198,7 @@ export function memberView(
     NO_ROLE,
   );
   const isStale = (event: LogEvent | undefined) => (msBetween(event, running.at(-1)) ?? 0) > STALE_MS;
-  const end = running.findLast(({ kind, time }) => time && kind !== 'unrecognised');
+  const end = running.findLast(({ kind, time }) => time && kind !== 'unrecognised' && kind !== 'begins');
   const isRecent = (event: LogEvent) => (msBetween(event, end) ?? 0) <= RECENT_MS && !isStale(event);
   const sinceLeader = afterLast(running, hadLeader);
   // The library logs only once that it can't stand, and Vault that it's sealed.

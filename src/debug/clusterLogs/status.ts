@@ -18,7 +18,7 @@ import {
   type RefusedVote,
 } from './report.ts';
 import { slownessOf } from './slowness.ts';
-import { msBetween } from './spans.ts';
+import { firstEventOfKind, msBetween } from './spans.ts';
 
 /** A leader without a majority steps down within this time, with the default timeouts. */
 const STEP_DOWN_MS = 3000;
@@ -74,6 +74,10 @@ function leaderWitness(
       ),
     );
 }
+
+/** Whether a member's unfinished start came after the end of another's log. */
+const beginsAfter = ({ events }: MemberView, other: MemberView): boolean =>
+  isAfter(firstEventOfKind(events, 'begins'), endOf(other), CLOCK_MARGIN_MS);
 
 /** Returns the member whose log shows when the leader was lost. A member that was cut off earlier doesn't. */
 function lossWitness(
@@ -149,10 +153,14 @@ export function clusterStatus(
   const removed = removedMembers(views);
   // A server that hashicorp/raft has removed may go on running, and misses a leader that the others still have.
   const remaining = leaderless.filter(({ member }) => system === 'etcd' || !removed.has(member));
-  const led = leaderWitness(views, won, remaining);
+  const quorum = majority(Math.max(3, members.length));
+  const claimant = leaderWitness(views, won, remaining);
+  const unstarted = views.filter((view) => claimant && !removed.has(view.member) && beginsAfter(view, claimant));
+  // The log of a killed member just ends. It shows no leader for a later time in which a majority hasn't started.
+  const led = unstarted.length < quorum ? claimant : undefined;
   const witness = led ?? lossWitness(views, won, remaining);
   const sealed = views.filter(({ isSealed, size }) => isSealed && size !== null);
-  const isMostlySealed = sealed.length >= majority(Math.max(3, members.length));
+  const isMostlySealed = sealed.length >= quorum;
   const leadership = led ? 'leader' : witness || isMostlySealed ? 'none' : 'unknown';
   const state = {
     leadership,
