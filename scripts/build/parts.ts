@@ -52,6 +52,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'model/scenario/shownPart.ts',
     'scenario/bounds.ts',
     'scenario/forStudents.ts',
+    'ui/lessons/countedTry.ts',
     'ui/lessons/lesson.ts',
     'ui/lessons/oneClick.ts',
     'ui/lessons/replay.ts',

@@ -29,6 +29,9 @@ export interface GradingEngine {
   ): Promise<readonly RuleCallResult[] | string>;
 }
 
+/** The part of the engine that a lesson's tasks need. */
+export type LessonEngine = Pick<GradingEngine, 'replayToStop' | 'trial'>;
+
 /** The work can't be judged. The message is for the lecturer. */
 export class GradingError extends Error {}
 
@@ -49,7 +52,7 @@ const tooSlow = (): GradingError =>
   new GradingError(t`A replay took more than ${REPLAY_LIMIT_MS / 1000} seconds, so it was stopped.`);
 
 /** Returns the moves that the lesson's own solutions make. Throws if the lesson fails with them. */
-export async function solutionMoves(engine: GradingEngine, lesson: Scenario): Promise<readonly UserCommand[]> {
+export async function solutionMoves(engine: LessonEngine, lesson: Scenario): Promise<readonly UserCommand[]> {
   const run = orThrow(await engine.trial(withoutLinesByHand(lesson), REPLAY_LIMIT_MS));
   // An `always` that fails after the last stop, such as in a closing `wait`, changes no answer.
   const lastStop = run.stops.at(-1)?.step ?? 0;
@@ -68,25 +71,45 @@ function parseMoves(lines: readonly string[], { setup }: Scenario): UserCommand[
   });
 }
 
+async function replay(
+  engine: LessonEngine,
+  lesson: Scenario,
+  stop: number,
+  userCommands: readonly UserCommand[],
+): Promise<StopReplay> {
+  const result = orThrow(await engine.replayToStop({ ...lesson, userCommands }, stop, REPLAY_LIMIT_MS));
+  if (result.kind === 'too-slow') throw tooSlow();
+  return result;
+}
+
+/**
+ * Returns a question's right choice, from 1, or null if no run shows it. The student's run decides, because their moves
+ * in an earlier goal may have changed the answer. `solution` is the result of `solutionMoves`.
+ */
+export async function findRightChoice(
+  engine: LessonEngine,
+  lesson: Scenario,
+  solution: readonly UserCommand[],
+  { stop, moves }: Pick<HandInAnswer, 'stop' | 'moves'>,
+): Promise<number | null> {
+  const own = await replay(engine, lesson, stop, parseMoves(moves, lesson));
+  const deciding = own.kind === 'answered' ? own : await replay(engine, lesson, stop, solution);
+  return deciding.kind === 'answered' ? deciding.right + 1 : null;
+}
+
 /** Judges a question or a goal. `solution` is the result of `solutionMoves`. */
 export async function markAnswer(
-  engine: GradingEngine,
+  engine: LessonEngine,
   lesson: Scenario,
   solution: readonly UserCommand[],
   kind: 'question' | 'goal',
   { stop, choice, moves }: HandInAnswer,
 ): Promise<Mark> {
-  const replayWith = async (userCommands: readonly UserCommand[]) => {
-    const replay = orThrow(await engine.replayToStop({ ...lesson, userCommands }, stop, REPLAY_LIMIT_MS));
-    if (replay.kind === 'too-slow') throw tooSlow();
-    return replay;
-  };
-  const own = await replayWith(parseMoves(moves, lesson));
   if (kind === 'question') {
-    // The student's run decides, because their moves in an earlier goal may have changed the answer.
-    const replay = own.kind === 'answered' ? own : await replayWith(solution);
-    return markOf(replay.kind === 'answered' && replay.right + 1 === choice);
+    const right = await findRightChoice(engine, lesson, solution, { stop, moves });
+    return markOf(right !== null && right === choice);
   }
+  const own = await replay(engine, lesson, stop, parseMoves(moves, lesson));
   if (own.kind === 'reached') return markOf(true);
   if (own.kind !== 'not-allowed') return { result: 'wrong', remark: t`The moves don’t reach the goal.` };
   const move = moves[own.move]?.slice(0, 60) ?? '';

@@ -4,6 +4,7 @@ import type { World } from '../../model/world.ts';
 import { choiceText, scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../../wording/text/richText.ts';
+import { selectCountedTryNote, selectFirstAnswerVerdict, selectRightChoice } from '../lessons/countedTry.ts';
 import { withTouchWording } from '../lessons/deviceWords.ts';
 import { lessonState } from '../lessons/lesson.ts';
 import { isHintSkipped, selectLessonHelp } from '../lessons/lessonHelp.ts';
@@ -25,24 +26,27 @@ function stopTexts(state: PageState, world: World): string[] {
   if (stop === null) return [note];
   const { action } = stop;
   const text = scenarioText(action.text);
-  const { choice, hints } = selectLessonHelp(state);
-  if (phase === 'ask') return [text];
-  if (phase === 'answered') return [verdictText(stop, choice), state.playing ? note : ''];
+  const { hints } = selectLessonHelp(state);
+  const firstTry = selectCountedTryNote(state);
+  if (phase === 'ask') return [text, state.playing ? '' : firstTry];
+  if (phase === 'answered') return [verdictText(state, stop), firstTry, state.playing ? note : ''];
   if (phase === 'reached') return [t`Done!`, note];
   if (action.do !== 'goal') return [note || text];
   const shown = action.hints.slice(0, hints).map((hint, i) => (isHintSkipped(state, i) ? '' : scenarioText(hint)));
-  return [withTouchWording(t`Your turn: ${text}`), note, ...shown.map(withTouchWording)];
+  return [withTouchWording(t`Your turn: ${text}`), firstTry, note, ...shown.map(withTouchWording)];
 }
 
-function verdictText({ action, right }: LessonStop, picked: number | null): string {
+function verdictText(state: PageState, { action, right }: LessonStop): string {
   if (action.do !== 'question') return '';
-  const [correct, own] = [action.choices[right ?? -1], action.choices[picked ?? -1]];
+  const correct = action.choices[selectRightChoice(state) ?? -1];
+  const own = action.choices[selectLessonHelp(state).choice ?? -1];
   if (!correct) return '';
   const answer = choiceText(correct.text, action.text).replace(/[.。]$/, '');
+  const isRightInThisRun = correct === action.choices[right ?? -1];
   return sentences(
-    own && (own === correct ? t`Right!` : t`Not quite.`),
+    own && (selectFirstAnswerVerdict(state) ?? (own === correct ? t`Right!` : t`Not quite.`)),
     own && own.because !== correct.because && scenarioText(own.because),
-    t`The answer is “${answer}”.`,
+    isRightInThisRun && t`The answer is “${answer}”.`,
     scenarioText(correct.because),
   );
 }

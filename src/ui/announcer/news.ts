@@ -161,7 +161,9 @@ function shownTexts(state: RunState): string[] {
 const stopNumber = ({ world }: RunState): number => world.director.stop?.number ?? 0;
 
 const isAtOtherStop = (seen: RunState, state: RunState): boolean =>
-  seen.world.director.stop !== state.world.director.stop || seen.lessonHelp !== state.lessonHelp;
+  seen.world.director.stop !== state.world.director.stop ||
+  seen.lessonHelp !== state.lessonHelp ||
+  seen.firstTry !== state.firstTry;
 
 function newShownTexts(told: RunState, state: RunState): string[] {
   const known = stopNumber(told) === stopNumber(state) ? shownTexts(told) : [];

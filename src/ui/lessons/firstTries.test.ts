@@ -1,14 +1,20 @@
+import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { buildQuiz } from '../../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../../content/lessons/quizParts.ts';
+import { replayToStop } from '../../engine/trials/replayToStop.ts';
+import { reportTrial } from '../../engine/trials/trial.ts';
 import { LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
+import { type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
 import { lessonRevision, studentLink } from '../../links/studentLink.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
+import { selectCountedTryNote, selectFirstAnswerVerdict, selectIsAnswerRight } from './countedTry.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
+import { selectHasGivenUpGoal } from './lessonHelp.ts';
 import { quizUnderWay } from './quizUnderWay.ts';
 
 let stored: Map<string, string>;
@@ -22,10 +28,15 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
+const engine: LessonEngine = {
+  replayToStop: async (scenario, stop) => replayToStop(scenario, stop, undefined, () => true),
+  trial: async (scenario) => reportTrial(scenario, undefined, () => true),
+};
+
 /** A new page with the same browser storage, as after a reload. */
 async function page(text: string, stop: number, isPreview = false) {
   const { session, state } = testSession();
-  watchFirstTries(session.store);
+  watchFirstTries(session.store, engine);
   await session.load(read(text), { isPreview });
   await session.seekStop(stop);
   const help = (choice: number | null, hints = 0) =>
@@ -73,9 +84,65 @@ it('tells a try that was made from one that was given up, also after a reload', 
   expect([question.state().firstTry, goal.state().firstTry]).toEqual([null, null]);
   question.help(1);
   goal.help(null, 1);
-  expect([question.state().firstTry, goal.state().firstTry]).toEqual(['made', 'given up']);
+  expect([question, goal].map(({ state }) => state().firstTry?.isGivenUp)).toEqual([false, true]);
   const reloaded = [await page(LESSON_TEXT, 2), await page(LESSON_TEXT, 3)];
-  expect(reloaded.map(({ state }) => state().firstTry)).toEqual(['made', 'given up']);
+  expect(reloaded.map(({ state }) => selectCountedTryNote(state()))).toEqual([
+    'You answered “Two”. Your first answer counts.',
+    'You gave this up, so you get no point for it.',
+  ]);
+});
+
+it('judges the first answer, and says so after another', async () => {
+  (await page(LESSON_TEXT, 2)).help(1);
+  const { session, state, help } = await page(LESSON_TEXT, 2);
+  help(0);
+  await session.jump(['answer'], true);
+  expect(selectFirstAnswerVerdict(state())).toBe('Your first answer was wrong.');
+});
+
+it('never calls a reached goal given up', async () => {
+  await (await page(LESSON_TEXT, 3)).session.perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n3' }] });
+  const { session, state, help } = await page(LESSON_TEXT, 3);
+  expect(selectCountedTryNote(state())).toContain('already reached');
+  help(null, 1);
+  await session.solve();
+  await session.jump(['reached'], true);
+  expect(selectHasGivenUpGoal(state())).toBe(false);
+});
+
+it('says nothing of earlier tries in the editor’s preview', async () => {
+  const { state, help } = await page(LESSON_TEXT, 2, true);
+  help(0);
+  expect(selectCountedTryNote(state())).toBe('');
+});
+
+it('gives the grader’s verdict on a question that depends on a goal, wherever the tab is closed', async () => {
+  const solution = await solutionMoves(engine, LESSON);
+  const visit = fc.record({
+    victim: fc.constantFrom('n2', 'n3'),
+    choice: fc.constantFrom(0, 1),
+    closesAfter: fc.constantFrom('the goal', 'the choice', 'the answer'),
+  });
+  const property = fc.asyncProperty(fc.array(visit, { minLength: 2, maxLength: 3 }), async (visits) => {
+    stored.clear();
+    for (const [i, { victim, choice, closesAfter }] of visits.entries()) {
+      const end = i === visits.length - 1 ? 'the answer' : closesAfter;
+      const { session, state, help, tries } = await page(LESSON_TEXT, 3);
+      await session.perform({ type: 'crash', nodes: [{ kind: 'id', id: victim }] });
+      if (end === 'the goal') continue;
+      await session.jump(['question'], true);
+      help(choice);
+      if (end === 'the choice') continue;
+      await session.jump(['answer'], true);
+      const first = tries().find(({ stop }) => stop === 4)!;
+      const { result } = await markAnswer(engine, LESSON, solution, 'question', { ...first, moves: first.moves! });
+      await vi.waitFor(() => expect(selectIsAnswerRight(state())).not.toBeNull(), { interval: 5, timeout: 60_000 });
+      const shown = [selectIsAnswerRight(state()), questionResults(state())[1]?.isRight];
+      expect(shown).toEqual([result === 'right', result === 'right']);
+      expect(selectCountedTryNote(state()).startsWith('In this run')).toBe(!first.moves![0]!.endsWith(victim));
+    }
+  });
+  await fc.assert(property, { numRuns: 15 });
 });
 
 it('doesn’t carry a choice into another lesson, and stores nothing of a preview', async () => {

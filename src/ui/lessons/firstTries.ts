@@ -1,13 +1,15 @@
 // Records the reader's first try at each question and goal. The score and the homework file come from these.
 import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
+import type { LessonEngine } from '../../homework/marks.ts';
 import { lessonRevision } from '../../links/studentLink.ts';
+import { isEqual } from '../../model/base/isEqual.ts';
 import { countStops, type LessonTask, lessonTasks } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
 import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
 import { selectUserCommands } from '../store/selectors.ts';
-import { NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
+import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
 import { selectRewoundFrom, stateAtStop } from './rewind.ts';
 import { currentLessonId } from './route.ts';
 
@@ -33,11 +35,22 @@ export function attemptAt(open: OpenLesson): Attempt {
 
 const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
 
+/** Whether the reader chose after other moves than these, which may have made another choice right. */
+const isOfOtherRun = (first: FirstTry, moves: FirstTry['moves']): boolean =>
+  first.moves !== null && !isEqual(first.moves, moves);
+
+const printedMoves = (state: PageState): string[] =>
+  selectUserCommands(state)
+    .filter(({ tick }) => tick <= (state.world?.now ?? 0))
+    .map(printUserCommand);
+
 /** Adds to the try at this stop. What it already has stays. Returns the result. */
 export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
   const attempt = attemptAt(open);
   const old = tryAt(attempt, seen.stop);
   if (old && (old.right !== undefined || seen.right === undefined)) return old;
+  // In homework, only the run in which the reader chose may judge that choice.
+  if (old && isOfOtherRun(old, seen.moves) && isHomework(open)) return old;
   const first = old ? { ...old, right: seen.right } : seen;
   const next = { ...attempt, tries: [...attempt.tries.filter((one) => one !== old), first] };
   if (isHomework(open)) saveAttempt(next);
@@ -51,7 +64,7 @@ function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null
   const stop = world?.director.stop;
   if (!world || !stop || world.director.handStep !== null) return null;
   const { choice, hints } = lessonHelp.stop === stop.number ? lessonHelp : NO_LESSON_HELP;
-  const moves = selectUserCommands(state).flatMap((move) => (move.tick <= world.now ? [printUserCommand(move)] : []));
+  const moves = printedMoves(state);
   if (stop.action.do === 'goal') {
     if (hints > stop.action.hints.length) return { stop: stop.number, moves: null };
     return stop.isReached && !wasSolvedForReader ? { stop: stop.number, moves } : null;
@@ -62,15 +75,30 @@ function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null
   return stop.right === null ? null : { stop: stop.number, moves: null, ...right };
 }
 
-function findFirstTry(state: PageState): PageState['firstTry'] {
+function findFirstTry(state: PageState): CountedTry | null {
   const stop = state.world?.director.stop;
   const first = stop && stop.action.do !== 'stop' && tryAt(attemptAt(state), stop.number);
   if (!first) return null;
-  return first.moves === null ? 'given up' : 'made';
+  // During playback, the run shows its answer before that is recorded.
+  const shownRight = isOfOtherRun(first, printedMoves(state)) ? null : stop.right;
+  return {
+    isGivenUp: first.moves === null,
+    choice: first.choice === undefined ? null : first.choice - 1,
+    right: first.right === undefined ? shownRight : first.right - 1,
+  };
+}
+
+/** Records the right choice for an answer whose own run was left before it showed that. It's found as the grader does it. */
+async function recordGradersVerdict(engine: LessonEngine, open: OpenLesson, first: FirstTry): Promise<void> {
+  const { findRightChoice, solutionMoves } = await import('../../homework/marks.ts');
+  const { scenario } = open;
+  const answer = { stop: first.stop, moves: first.moves ?? [] };
+  const right = await findRightChoice(engine, scenario, await solutionMoves(engine, scenario), answer);
+  if (right !== null) recordTry(open, { ...first, right });
 }
 
 /** A choice counts from the click on, because the run then shows what happens. */
-export function watchFirstTries(store: PageStore): void {
+export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
   /** The furthest stop that each branch has shown. A jump past a goal puts its solution on the branch. */
   const furthest = new Map<number, number>();
 
@@ -84,14 +112,23 @@ export function watchFirstTries(store: PageStore): void {
     if (!first || !isQuestion || !isHomework(state)) return;
     // The page shows the choice that counts, also after a reload or a second click.
     const choice = first.choice === undefined ? null : first.choice - 1;
-    if (state.lessonHelp.stop !== stop || state.lessonHelp.choice !== choice)
-      store.setState({ lessonHelp: { stop, choice, hints: 0 } });
+    const { lessonHelp } = state;
+    if (lessonHelp.stop !== stop || lessonHelp.choice !== choice) {
+      const hasPickedAgain = lessonHelp.stop === stop && lessonHelp.choice !== null;
+      store.setState({ lessonHelp: { stop, choice, hints: 0, ...(hasPickedAgain && { hasPickedAgain }) } });
+    } else if (first.right === undefined && seen?.right !== undefined) {
+      void recordGradersVerdict(engine, state, first).then(showFirstTry);
+    }
+  }
+
+  function showFirstTry(): void {
+    const firstTry = findFirstTry(stateAtStop(store.getState()));
+    if (!isEqual(firstTry, store.getState().firstTry)) store.setState({ firstTry });
   }
 
   function update(): void {
     record(store.getState());
-    const firstTry = findFirstTry(stateAtStop(store.getState()));
-    if (firstTry !== store.getState().firstTry) store.setState({ firstTry });
+    showFirstTry();
   }
 
   update();

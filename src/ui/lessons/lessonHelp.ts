@@ -23,8 +23,9 @@ export function selectIsGraded(state: PageState): boolean {
   return isForStudents(scenario) || preset === null || preset.startsWith('quiz-');
 }
 
-/** Whether the reader has asked for the solution of a goal that counts. */
+/** Whether the reader has asked for the solution of a goal that counts, and that they haven't reached before. */
 export function selectHasGivenUpGoal(state: PageState): boolean {
+  if (state.firstTry?.isGivenUp === false) return false;
   const goal = state.world?.director.stop?.action;
   return goal?.do === 'goal' && selectLessonHelp(state).hints > goal.hints.length && selectIsGraded(state);
 }

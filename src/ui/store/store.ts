@@ -103,6 +103,16 @@ export interface LessonHelp {
   readonly choice: number | null;
   /** How many hints are shown. */
   readonly hints: number;
+  /** The reader has picked another answer than their first. `choice` is still the first, because only that counts. */
+  readonly hasPickedAgain?: true;
+}
+
+/** The reader's first try at a question or goal. Choices are 0-based indexes. */
+export interface CountedTry {
+  readonly isGivenUp: boolean;
+  readonly choice: number | null;
+  /** The right choice in the run in which the reader chose, which can differ from the run shown. Null until it's known. */
+  readonly right: number | null;
 }
 
 export const NO_LESSON_HELP: LessonHelp = { stop: 0, choice: null, hints: 0 };
@@ -209,7 +219,7 @@ export interface PageState extends RunStory {
   readonly testTab: TestTabId;
   readonly lessonHelp: LessonHelp;
   /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
-  readonly firstTry: 'made' | 'given up' | null;
+  readonly firstTry: CountedTry | null;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
   readonly rewoundFrom: {
     readonly world: World;
@@ -221,8 +231,8 @@ export interface PageState extends RunStory {
   /** The script that the user has edited last. */
   readonly draft: string | null;
   readonly texts: TextHistory;
-  /** The browser tab saves its runs for a reload: the code for that has started, and the storage works. */
-  readonly keepsRuns: boolean;
+  /** Whether the browser tab saves its runs for a reload. Null until the code for that has started, or failed to load. */
+  readonly keepsRuns: boolean | null;
   readonly notices: readonly Notice[];
   readonly fault: FatalError | null;
   readonly dialog: DialogId | null;
@@ -299,7 +309,7 @@ export const createPageStore = () =>
         rewoundFrom: null,
         draft: null,
         texts: NO_TEXTS,
-        keepsRuns: false,
+        keepsRuns: null,
         notices: [],
         fault: null,
         dialog: null,

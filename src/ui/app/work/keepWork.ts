@@ -4,8 +4,9 @@ import { watchFirstTries } from '../../lessons/firstTries.ts';
 import { pageStore } from '../../store/store.ts';
 import { watchVisits } from '../history/visits.ts';
 import { pageOpened } from '../pageOpened.ts';
+import { backgroundEngine } from '../pageSession.ts';
 
 void pageOpened.then(() => {
-  watchFirstTries(pageStore);
+  watchFirstTries(pageStore, backgroundEngine);
   watchVisits();
 });

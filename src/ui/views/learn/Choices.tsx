@@ -9,6 +9,7 @@ import { choiceText, scenarioText } from '../../../translations/scenarioText.ts'
 import { t } from '../../../translations/translate.ts';
 import { announce } from '../../announcer/announce.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
+import { selectRightChoice } from '../../lessons/countedTry.ts';
 import { answerQuestion } from '../../lessons/lessonControl.ts';
 import { isHintSkipped, selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -27,7 +28,8 @@ interface ChoicesProps {
 /** After the run has revealed the answer, the right choice and the user's choice show their explanations. */
 export function QuestionChoices({ stop, question, choices }: ChoicesProps) {
   const { choice: picked } = usePageAtStop(selectLessonHelp);
-  const { right } = stop;
+  const right = usePageAtStop(selectRightChoice);
+  const isOpen = stop.right === null;
   // A green tick would look like a point.
   const isGivenUp = usePageAtStop(selectIsGraded) && picked === null;
   const reason = useScrollToNewest<HTMLLIElement>(right);
@@ -36,7 +38,7 @@ export function QuestionChoices({ stop, question, choices }: ChoicesProps) {
       className="lesson-choices"
       aria-label={t`Answers [as choices]`}
       tabIndex={-1}
-      data-focus-home={right === null || undefined}
+      data-focus-home={isOpen || undefined}
       onKeyDown={handleKey}
     >
       {choices.map(({ text, because }, i) => {
@@ -49,7 +51,7 @@ export function QuestionChoices({ stop, question, choices }: ChoicesProps) {
               type="button"
               className={`lesson-choice ${isRight && isGivenUp ? '' : (verdict ?? '')}`}
               aria-pressed={isPicked}
-              disabled={right !== null}
+              disabled={!isOpen}
               onClick={() => void answerQuestion(i)}
             >
               {isRight &&

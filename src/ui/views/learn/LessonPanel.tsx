@@ -15,6 +15,7 @@ import { focusSource } from '../../browser/focusSource.ts';
 import { releaseFocus } from '../../browser/keepFocus.ts';
 import { useSize } from '../../browser/useSize.ts';
 import { lazyView } from '../../lazy/lazyView.ts';
+import { selectCountedTry, selectFirstAnswerVerdict, selectIsAnswerRight } from '../../lessons/countedTry.ts';
 import { useTouchWording } from '../../lessons/deviceWords.ts';
 import { goalReachedDifferently } from '../../lessons/goalSolution.ts';
 import {
@@ -27,7 +28,7 @@ import {
 } from '../../lessons/lesson.ts';
 import { useLessonAttempt } from '../../lessons/lessonAttempt.ts';
 import { pressGoalButton } from '../../lessons/lessonControl.ts';
-import { selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { selectHasGivenUpGoal, selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/replay.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -40,6 +41,7 @@ import {
   selectScenario,
   selectUserCommands,
 } from '../../store/selectors.ts';
+import type { PageState } from '../../store/store.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
 import { LoadingCover } from '../../widgets/LoadingCover.tsx';
@@ -115,10 +117,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const goal = stop?.action.do === 'goal' ? stop.action : null;
   const ownText = text ?? scenarioText(title);
   const isGoalText = [goal, coming].some((action) => action?.do === 'goal' && scenarioText(action.text) === text);
-  const hasGivenUp =
-    isGraded &&
-    !playing &&
-    (phase === 'answered' ? picked === null : phase === 'reached' && hints > (goal?.hints.length ?? 0));
+  const taskLabel = usePageAtStop((page) => (playing ? null : tryLabel(page, phase)));
   const hasBroken = phase === 'reached' && !playing && goal?.reach.some(({ kind }) => kind === 'violation');
   const isMissed = phase === 'act' && isOffTrack && !isInPuzzle && world.step > (stop?.step ?? 0);
   useAnnouncement(isMissed && t`The task isn’t done yet. You can go on, or press “Start again”.`);
@@ -156,10 +155,8 @@ export function LessonPanel({ world }: { readonly world: World }) {
             t`A replay of somebody’s moves`
           ) : isAhead ? (
             t`Coming up`
-          ) : hasGivenUp && !isBetween ? (
-            t`Given up`
           ) : (
-            phaseLabel(isBetween ? { ...state, phase: 'left' } : state, playing, picked)
+            (taskLabel ?? phaseLabel(isBetween ? { ...state, phase: 'left' } : state, playing))
           )}
         </p>
         <LessonSentence text={seen ? seen.title : isGoalText ? forDevice(ownText) : ownText} />
@@ -221,10 +218,23 @@ function commandCount(solution: readonly SolutionStep[], world: World): number {
   return solution.some(isForMany) ? serversOf(world).length : solution.length;
 }
 
-function phaseLabel({ phase, isOver, stop }: LessonState, playing: boolean, picked: number | null): string {
+/** Returns the label for what the reader has done with a task, or null if the phase's own label applies. */
+function tryLabel(page: PageState, phase: LessonPhase): string | null {
+  if (phase === 'reached') return selectHasGivenUpGoal(page) ? t`Given up` : null;
+  if (phase === 'answered') {
+    if (selectLessonHelp(page).choice === null) return selectIsGraded(page) ? t`Given up` : null;
+    // The label gives the verdict, because the user's choice may be scrolled out of view on a small screen.
+    const isRight = selectIsAnswerRight(page);
+    return isRight === null ? null : (selectFirstAnswerVerdict(page) ?? (isRight ? t`Right!` : t`Not quite`));
+  }
+  const first = selectCountedTry(page);
+  if (!first || (phase !== 'ask' && phase !== 'act')) return null;
+  if (first.isGivenUp) return t`Given up`;
+  return phase === 'ask' ? t`Answered [as a question]` : t`Already done`;
+}
+
+function phaseLabel({ phase, isOver }: LessonState, playing: boolean): string {
   if (phase === 'free') return isOver ? t`The end of the scenario` : '';
-  // The label gives the verdict, because the user's choice may be scrolled out of view on a small screen.
-  if (phase === 'answered' && !playing && picked !== null) return picked === stop?.right ? t`Right!` : t`Not quite`;
   if (playing && phase !== 'left' && phase !== 'act') return '';
   return phase === 'intro' || phase === 'read' || phase === 'solved' ? '' : t(PHASE_LABELS[phase]);
 }
