@@ -5,6 +5,7 @@ import './ui/theme/tokens.css';
 import './ui/theme/controls.css';
 import './ui/theme/frame.css';
 import { startBufferingKeys } from './ui/actions/pendingKeys.ts';
+import { watchFailedImports, watchFailedStyleSheets } from './ui/app/failedDownloads.ts';
 import { applyLanguage, initialLanguage } from './ui/app/language.ts';
 import { openPage } from './ui/app/openPage.ts';
 import { watchBrowserTranslation } from './ui/browser/browserTranslation.ts';
@@ -14,7 +15,7 @@ import { watchScrollHintClicks } from './ui/browser/moreBelow.ts';
 import { takeOver } from './ui/firstVisit/takeOver.ts';
 import { cacheQuestionTexts, firstTranslation, loadAllTexts } from './ui/firstVisit/texts.ts';
 import { App } from './ui/frame/App.tsx';
-import { isLoadFailure, notifyLoadFailure } from './ui/session/loadFailure.ts';
+import { notifyLoadFailure } from './ui/session/loadFailure.ts';
 import { readStorage, STORAGE_KEYS } from './ui/store/saved/storage.ts';
 import { pageStore } from './ui/store/store.ts';
 
@@ -31,11 +32,7 @@ watchFocus();
 keepFocus(() => pageStore.getState().playing);
 watchScrollHintClicks();
 cacheQuestionTexts();
-
-// Parts of the page load when they're needed. After an update, an open page may ask for files that are gone.
-addEventListener('unhandledrejection', ({ reason }) => {
-  if (isLoadFailure(reason)) notifyLoadFailure();
-});
+watchFailedImports();
 
 // Exposes the painted step and time to end-to-end tests. The page itself never reads these attributes.
 pageStore.subscribe(({ world, step, shownAt }) => {
@@ -50,6 +47,7 @@ void applyLanguage(initialLanguage(), firstTranslation).then(async (isLanguageLo
   if (readStorage(STORAGE_KEYS.preferences) !== null) await preferences.catch(() => {}); // wait, so that the first run starts at the saved speed
   await openPage(() => void takeOver(root));
   if (!isLanguageLoaded) notifyLoadFailure(); // notify last, because loading a run clears all notices
+  watchFailedStyleSheets();
   await globalThis.firstVisit?.loaded;
   await loadAllTexts();
   dispatchEvent(new Event('opened')); // scripts/build/register.js waits for it

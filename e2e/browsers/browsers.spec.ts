@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { findChromium, findFirefox, findWebKit } from '../../scripts/setup.mjs';
 import { PRESETS } from '../../src/content/presets/presets.ts';
 import { ELECTED, endOf, fingerprintOf, momentAfter, presetAt } from '../support/engine.ts';
+import { type StaticHost, startHost } from '../support/staticHost.ts';
 import { engineAddress, fingerprintAfter, startEngine } from './builtEngine.ts';
 import type { Driver } from './driver.ts';
 import { startWithPuppeteer } from './puppeteerDriver.ts';
@@ -32,6 +33,15 @@ const BY_HAND = '#v=1&t=raft+1%0Aseed+7%0Aby+hand%0A@100+timeout+n3%0A@160+cut+n
 
 type Checks = Readonly<Record<string, (visitor: Visitor) => Promise<void>>>;
 
+/** Serves the build with some files failing, at an address where the page starts no service worker. */
+async function withFailingFiles(
+  paths: RegExp,
+  visit: (host: StaticHost, home: string) => Promise<void>,
+): Promise<void> {
+  const host = Object.assign(await startHost(), { fault: 503, faultyPaths: paths });
+  await visit(host, host.origin.replace('raft.localhost', '127.0.0.1')).finally(host.stop);
+}
+
 const IN_ALL: Checks = {
   // Without the page, which would paint every run on the way and take many times as long.
   async 'the built engine runs every preset to the fingerprint that it has in Node'({ driver, open }) {
@@ -51,6 +61,44 @@ const IN_ALL: Checks = {
       return document.title === 'run';
     }, null);
     expect(hasRun).toBe(false);
+  },
+
+  async 'Reload mends a failed preload of the HTML'({ open, click, sees }) {
+    for (const file of ['permalink', 'rolldown-runtime', 'index'])
+      await withFailingFiles(new RegExp(`/${file}\\b.*\\.js$`), async (host, home) => {
+        await open(`${home}/#v=1&p=log-and-commit&stop=3`, 'main.fault, [data-start-failure]:not([hidden])');
+        host.fault = null;
+        await click('button', 'Reload');
+        await sees('#root .lesson-text', '');
+      });
+  },
+
+  'Reload mends a failed preload of a lazy view': ({ driver, open, click, sees }) =>
+    withFailingFiles(/\/Share\b.*\.js$/, async (host, home) => {
+      await open(`${home}/${ELECTED.link}`);
+      await click('button', 'Share this moment');
+      await sees('.notice', 'can’t be loaded');
+      // Only a file that has failed is requested again.
+      const scripts = host.requests.filter((path) => /\/(permalink|play)\b.*\.js$/.test(path));
+      expect(scripts).toEqual([...new Set(scripts)]);
+      host.fault = null;
+      await driver.evaluate(() => document.body.classList.add('old'), null);
+      await click('.notice button', 'Reload');
+      await sees('body:not(.old) #root [data-node]', '');
+      await click('button', 'Share this moment');
+      await sees('dialog.share dd', /[0-9a-f]{16}/);
+    }),
+
+  async 'a failed style sheet gets the notice, and Reload mends it'({ driver, open, click, sees, texts }) {
+    await withFailingFiles(/\/learn\b.*\.css$/, async (host, home) => {
+      await open(`${home}/#v=1&p=log-and-commit&stop=3`, '.notice');
+      await sees('.notice', 'can’t be loaded');
+      host.fault = null;
+      await driver.evaluate(() => document.body.classList.add('old'), null);
+      await click('.notice button', 'Reload');
+      await sees('body:not(.old, :has(#poster)) #root [data-node]', '');
+      expect(await texts('.notice, [data-lacks-styles]')).toEqual([]);
+    });
   },
 
   async 'a recording opens at the rule that it breaks'({ open, click, sees }) {

@@ -143,3 +143,32 @@ test('a run outlasts a reload in which a download fails', async ({ page }) => {
   await reloadButton(page).click();
   await expect(playground.story).toContainText('put x 1');
 });
+
+for (const name of ['learn', 'index'])
+  test(`without the style sheet ${name}, homework offers a reload until it’s done`, PHONE, async ({ page }) => {
+    await page.clock.install();
+    await failFile(page, `**/assets/${name}-*.css`);
+    await page.goto(`./${homeworkAt(LESSON_TEXT, 3)}`);
+    await expect(page.locator('.notice')).toContainText('After a reload, your run is still there.');
+    await page.clock.fastForward(60_000);
+    await page.unrouteAll();
+    await expect(reloadButton(page)).toBeInViewport();
+    await reloadButton(page).click({ timeout: 20_000 });
+    await expect(page.locator('#root [data-node=n2]')).toBeInViewport();
+    await expect(page.locator('.notice')).toHaveCount(0);
+  });
+
+test('a download that fails early doesn’t say that moves are lost', async ({ page }) => {
+  let release = (): void => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(KEEPING_FILES, (route) => held.then(() => route.continue()));
+  await failFile(page, '**/assets/verdicts-*.css');
+  await page.goto('./', { waitUntil: 'commit' });
+  const notice = page.locator('.notice');
+  await expect(notice).toContainText('can’t be loaded');
+  expect(await notice.innerText()).not.toContain('aren’t being kept');
+  release();
+  await expect(notice).toContainText('After a reload, your run is still there.');
+});

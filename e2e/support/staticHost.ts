@@ -35,6 +35,10 @@ export interface StaticHost {
   editWorker: (code: string) => string;
   /** What goes wrong with every request. A number is the status of an error page. */
   fault: 'never answers' | 'stalls in mid-response' | 'hangs up in mid-response' | number | null;
+  /** Limits the fault to the paths that match. */
+  faultyPaths: RegExp;
+  /** The paths of all requests so far. */
+  readonly requests: string[];
   stop(): void;
 }
 
@@ -69,7 +73,8 @@ export async function startHost(): Promise<StaticHost> {
   }
 
   const server = createServer(({ url = '' }, response) => {
-    const { fault } = host;
+    host.requests.push(url);
+    const fault = host.faultyPaths.test(url) ? host.fault : null;
     if (fault === null) answer(new URL(url, host.origin), response);
     else if (typeof fault === 'number') response.writeHead(fault, { 'content-type': 'text/html' }).end('Try later');
     else if (fault !== 'never answers') {
@@ -84,6 +89,8 @@ export async function startHost(): Promise<StaticHost> {
     builds: { '/': 1 },
     editWorker: (code) => code,
     fault: null,
+    faultyPaths: /./,
+    requests: [],
     stop: () => server.close().closeAllConnections(),
   };
   return host;

@@ -13,8 +13,14 @@ import { chunksOfPart, ownersOfChunks, PART_IDS, textsInCode, withImports } from
 /** Until start.ts has chosen a version. */
 const HIDDEN_POSTER = '[data-loading] #poster:not([data-shown]){display:none}';
 
-export const startFailureScript = (): string =>
-  readFileSync(join(ROOT, 'scripts/build/showStartFailure.js'), 'utf8').replace(/^\s*(\/[/*].*)?/gm, '');
+/** Keeps the notice about a failed style sheet in sight and within reach, whichever one is missing. */
+const NOTICE_ON_TOP = '[data-lacks-styles] .notices{position:sticky;bottom:0;z-index:1;background:Canvas}';
+
+/** Returns a script of this folder without its comments and indentation. */
+const readScript = (name: string): string =>
+  readFileSync(join(ROOT, 'scripts/build', name), 'utf8').replace(/^\s*(\/[/*].*)?/gm, '');
+
+export const startFailureScript = (): string => readScript('showStartFailure.js');
 
 const chunksIn = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
   Object.values(bundle).filter((output) => output.type === 'chunk');
@@ -115,12 +121,12 @@ export function firstVisit(): { page: Plugin; worker: Plugin } {
         texts: Object.fromEntries(translated.map((it) => [it, Object.fromEntries(splitTexts(it, owners).map(emit))])),
       };
       const [early, start] = await Promise.all(['public/early.js', 'src/ui/firstVisit/start.ts'].map(inlineScript));
-      const loading = `<script>document.documentElement.dataset.loading=''</script><style>${HIDDEN_POSTER}</style>`;
+      const loading = `<script>document.documentElement.dataset.loading=''</script><style>${HIDDEN_POSTER}${NOTICE_ON_TOP}</style>`;
       const data = `<script type="application/json" id="manifest">${JSON.stringify(manifest)}</script>`;
       html.source = `${html.source}`
         .replace(
           '<script src="./early.js"></script>',
-          () => `${early}${loading}<script>${startFailureScript()}</script>`,
+          () => `${early}${loading}<script>${startFailureScript()}${readScript('watchFailedLinks.js')}</script>`,
         )
         .replace('<!--start-->', () => data + start);
     },

@@ -47,9 +47,13 @@ export async function openPage(onShown: () => void): Promise<void> {
   markPageOpened();
   // Only some browsers fetch a failed file again.
   const keepWork = (): Promise<unknown> => import('./work/keepWork.ts');
-  await keepWork()
-    .catch(keepWork)
-    .catch(() => pageStore.getState().fault ?? notifyLoadFailure());
+  await keepWork().catch(keepWork).catch(showKeepingFailure);
+}
+
+/** Another import of the same file may have succeeded meanwhile, and has then set `keepsRuns`. */
+function showKeepingFailure(): void {
+  pageStore.setState(({ keepsRuns }) => ({ keepsRuns: keepsRuns ?? false }));
+  if (pageStore.getState().fault === null) notifyLoadFailure();
 }
 
 /** The page starts all the same, because the user can go on in another area. */

@@ -2,7 +2,7 @@
 // message in its place would be below the screen.
 import type { ReactElement, ReactNode } from 'react';
 import { t } from '../../translations/translate.ts';
-import { isLoadFailure, notifyLoadFailure, viewFailureText } from '../session/loadFailure.ts';
+import { isLoadFailure, notifyLoadFailure, offerReload, viewFailureText } from '../session/loadFailure.ts';
 import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
 
 interface Props {
@@ -16,7 +16,7 @@ export function Overlay({ name, onFailure, children }: Props): ReactElement {
   function report(error: unknown): void {
     onFailure?.();
     if (isLoadFailure(error)) notifyLoadFailure();
-    else notifyLoadFailure(t`${name} couldn’t be shown`, viewFailureText(error));
+    else offerReload({ tone: 'warning', title: t`${name} couldn’t be shown`, detail: viewFailureText(error) });
   }
   return (
     <ErrorBoundary name={name} onError={report}>

@@ -10,6 +10,7 @@ it('promises a run after a reload only if the tab keeps all of it', () => {
   addJobInputText('diary', 'one two');
   expect(loadFailureText(kept)).toContain('your run is still there');
   expect(loadFailureText({ ...kept, keepsRuns: false })).toContain('aren’t being kept');
+  expect(loadFailureText({ ...kept, keepsRuns: null })).not.toContain('run');
   expect(loadFailureText({ ...kept, world: null })).not.toContain('run');
   expect(loadFailureText({ ...kept, screen: { kind: 'recording' } })).toContain('doesn’t keep files');
   expect(loadFailureText({ ...kept, scenario: read('raft 1\njob wordcount input diary') })).toContain('keep files');
