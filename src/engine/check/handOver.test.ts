@@ -3,7 +3,7 @@
 import { conditionMismatchLine } from '../../wording/problemLine.ts';
 import '../history/linearizability.ts'; // some of the conditions need it
 import { describe, expect, it } from 'vitest';
-import { bySuite, LONG } from '../../../scripts/suites.ts';
+import { byBreadth, bySuite, LONG } from '../../../scripts/suites.ts';
 import type { GroupId } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { configNumber, type MachineState, machineData } from '../../model/kv/kv.ts';
@@ -258,7 +258,7 @@ describe('a clerk that carries shards from group to group', () => {
     },
   );
 
-  const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
+  const SEEDS = Array.from({ length: byBreadth({ sample: 4, full: 12 }) }, (_, i) => i + 1);
   for (const [seeds, suite] of bySuite(SEEDS, (seed) => seed === 1))
     it('is not alone: two clerks change different things at the same time, and both come about', suite, () => {
       for (const seed of seeds) {

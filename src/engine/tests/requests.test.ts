@@ -1,7 +1,7 @@
 // Asking a chosen server first, giving up, and losing an answer.
 
 import { expect, it } from 'vitest';
-import { LONG } from '../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import { isMessageOfRequest, skipsOfRequest } from '../../model/kv/requestTrail.ts';
@@ -114,6 +114,6 @@ it('stays linearizable, and answers every request that isn’t given up', () => 
 });
 
 it('does so on many seeds, with both kinds of skip', LONG, () => {
-  const kinds = Array.from({ length: 40 }, (_, i) => checkRandomRun(3 + i));
+  const kinds = Array.from({ length: byBreadth({ sample: 12, full: 40 }) }, (_, i) => checkRandomRun(3 + i));
   expect(new Set(kinds.flat())).toEqual(new Set(['too old', 'repeated']));
 });

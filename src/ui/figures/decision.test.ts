@@ -1,6 +1,6 @@
 // The decisions on the logs have the values of their messages and events, in every preset and with bugs.
 import { describe, expect, it } from 'vitest';
-import { longUnless } from '../../../scripts/suites.ts';
+import { byBreadth, longUnless } from '../../../scripts/suites.ts';
 import { bugScenario } from '../../content/bugs/bugScripts.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { findPresetOrLesson, PRESETS } from '../../content/presets/presets.ts';
@@ -374,7 +374,7 @@ await committed b on 3
   });
 });
 
-for (const seed of [2, 3, 4, 5, 6, 7, 9])
+for (const seed of byBreadth({ sample: [2, 3, 4], full: [2, 3, 4, 5, 6, 7, 9] }))
   it(`no card of a still picture covers a log or crosses a cut, in random run ${seed}`, longUnless(seed === 2), () => {
     let seen = 0;
     for (const moment of randomMoments(seed)) {

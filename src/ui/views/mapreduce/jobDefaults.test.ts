@@ -1,7 +1,7 @@
 // With the form's defaults, only a fault makes the coordinator give up on a task, and then it does so soon.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LONG } from '../../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
 import { largestTasks } from '../../../engine/mapreduce/taskSizes.ts';
 import { runTrial } from '../../../engine/trials/trial.ts';
@@ -81,7 +81,7 @@ const checkRandomTexts = (name: JobDraft['name'], maxChars: number, numRuns: num
 it.each(JOB_NAMES)('only a crashed worker times out in %s', (name) => checkRandomTexts(name, 11_000, 1));
 
 it.each(JOB_NAMES)('that holds for %s of longer texts, the book and numbers too', LONG, async (name) => {
-  await checkRandomTexts(name, 100_000, 40);
+  await checkRandomTexts(name, 100_000, byBreadth({ sample: 10, full: 40 }));
   await checkDraft({ name, source: 'numbers' }, 9);
   await checkDraft({ name }, 9);
 });

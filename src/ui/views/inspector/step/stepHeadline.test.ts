@@ -1,6 +1,6 @@
 // A step's card tells the point of the step, and the picture marks the same processes.
 import { expect, it } from 'vitest';
-import { LONG } from '../../../../../scripts/suites.ts';
+import { byBreadth, LONG } from '../../../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../../../cli/randomRuns/faultScenario.ts';
 import { PRESETS } from '../../../../content/presets/presets.ts';
 import type { Event } from '../../../../model/event.ts';
@@ -158,6 +158,8 @@ it('in every step of all presets, the marks agree with the card, which tells a s
   expect(seen.size).toBe(4);
 });
 
-it.each([1, 2, 3, 4, 5, 6])('so they do with random faults and commands (seed %i)', LONG, (seed) => {
+const SEEDS = byBreadth({ sample: [1, 2], full: [1, 2, 3, 4, 5, 6] });
+
+it.each(SEEDS)('so they do with random faults and commands (seed %i)', LONG, (seed) => {
   expect(problemsIn(stepsOf(randomFaultScenario(seed), 2500, seed), new Set())).toEqual([]);
 });
