@@ -63,17 +63,17 @@ const IN_ALL: Checks = {
     expect(hasRun).toBe(false);
   },
 
-  async 'Reload mends a failed preload of the HTML'({ open, click, sees }) {
+  async 'Reload mends a failed preload of the HTML'({ open, reload, sees }) {
     for (const file of ['permalink', 'rolldown-runtime', 'index'])
       await withFailingFiles(new RegExp(`/${file}\\b.*\\.js$`), async (host, home) => {
         await open(`${home}/#v=1&p=log-and-commit&stop=3`, 'main.fault, [data-start-failure]:not([hidden])');
         host.fault = null;
-        await click('button', 'Reload');
+        await reload();
         await sees('#root .lesson-text', '');
       });
   },
 
-  'Reload mends a failed preload of a lazy view': ({ driver, open, click, sees }) =>
+  'Reload mends a failed preload of a lazy view': ({ open, click, reload, sees }) =>
     withFailingFiles(/\/Share\b.*\.js$/, async (host, home) => {
       await open(`${home}/${ELECTED.link}`);
       await click('button', 'Share this moment');
@@ -82,21 +82,19 @@ const IN_ALL: Checks = {
       const scripts = host.requests.filter((path) => /\/(permalink|play)\b.*\.js$/.test(path));
       expect(scripts).toEqual([...new Set(scripts)]);
       host.fault = null;
-      await driver.evaluate(() => document.body.classList.add('old'), null);
-      await click('.notice button', 'Reload');
-      await sees('body:not(.old) #root [data-node]', '');
+      await reload();
+      await sees('#root [data-node]', '');
       await click('button', 'Share this moment');
       await sees('dialog.share dd', /[0-9a-f]{16}/);
     }),
 
-  async 'a failed style sheet gets the notice, and Reload mends it'({ driver, open, click, sees, texts }) {
+  async 'a failed style sheet gets the notice, and Reload mends it'({ open, reload, sees, texts }) {
     await withFailingFiles(/\/learn\b.*\.css$/, async (host, home) => {
       await open(`${home}/#v=1&p=log-and-commit&stop=3`, '.notice');
       await sees('.notice', 'can’t be loaded');
       host.fault = null;
-      await driver.evaluate(() => document.body.classList.add('old'), null);
-      await click('.notice button', 'Reload');
-      await sees('body:not(.old, :has(#poster)) #root [data-node]', '');
+      await reload();
+      await sees('body:not(:has(#poster)) #root [data-node]', '');
       expect(await texts('.notice, [data-lacks-styles]')).toEqual([]);
     });
   },

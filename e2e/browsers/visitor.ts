@@ -14,6 +14,8 @@ export interface Visitor {
   sees(selector: string, text: string | RegExp): Promise<void>;
   /** Clicks the first of these elements whose label or text contains `name`, as soon as nothing covers it. */
   click(selector: string, name?: string): Promise<void>;
+  /** Clicks the page's own Reload button, and waits for the new document. */
+  reload(): Promise<void>;
   /** Chooses the option with this value, in the first `select` that has one. */
   choose(value: string): Promise<void>;
   /** What the share dialog says of the moment shown. It stays open. */
@@ -52,6 +54,13 @@ export function visitorOn(driver: Driver, baseURL: string): Visitor {
         if (!middle) throw new Error(`There is no ${selector} "${name}" to click.`);
         await driver.clickAt(middle.x, middle.y);
       }).toPass(POLL_OPTIONS);
+    },
+    async reload() {
+      const origin = () => driver.evaluate(() => performance.timeOrigin, null);
+      const old = await origin();
+      await visitor.click('button', 'Reload');
+      // No script runs between two documents.
+      await expect.poll(() => origin().catch(() => old), POLL_OPTIONS).toBeGreaterThan(old + 100);
     },
     async choose(value) {
       await expect.poll(() => driver.evaluate(chooseOption, value), POLL_OPTIONS).toBe(true);

@@ -76,6 +76,17 @@ it('doesn’t take the first banner of an appended log for a restart', () => {
   expect(analyzeLogLines([[...life(A, 10), ...life(B, 600, 500)]])[0]!.status.leader).toBe(A);
 });
 
+it('ignores the earlier banner of an appended log whose member never started', () => {
+  expect(
+    analyzeLogLines([[...life(A, 600), ...failedStart(5, 'etcdmain: bind: address in use')]])[0]!.status.leader,
+  ).toBe(A);
+});
+
+it('keeps a leader whose followers go on after a second process has failed beside it', () => {
+  const leader = [...life(A, 600), ...failedStart(700, 'etcdmain: bind: address in use')];
+  expect(analyzeLogLines([leader, life(B, 720), life(C, 720)])[0]!.status.leader).toBe(A);
+});
+
 it('ends the role at a banner without a time', () => {
   const log = [
     `${iso(0)} [INFO]  nomad.raft: entering leader state: leader="Node at 192.0.2.1:4647 [Leader]"`,

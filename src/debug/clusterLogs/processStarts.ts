@@ -42,7 +42,8 @@ interface PlacedBanner {
 
 /**
  * Places the banners among lines that are in order. A banner doesn't name its writer, so it belongs to the next known
- * line. If there is none, or time goes back because another log was appended, it belongs to the previous one.
+ * line. If there is none, or time goes back because another log was appended, it belongs to the previous one, provided
+ * that its own time shows that it came later.
  */
 function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
   const placed: PlacedBanner[] = [];
@@ -55,7 +56,8 @@ function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
     }
     for (const banner of waiting) {
       const isBefore = next !== undefined && (msBetween(banner, next) ?? 0) >= -MAX_STEP_BACK_MS;
-      const neighbour = isBefore ? next : previous;
+      const isLater = (msBetween(previous, banner) ?? -Infinity) >= 0;
+      const neighbour = isBefore ? next : isLater ? previous : undefined;
       if (neighbour) placed.push({ banner, neighbour, isBefore });
     }
     waiting = [];

@@ -30,7 +30,7 @@ function stopTexts(state: PageState, world: World): string[] {
   const firstTry = selectCountedTryNote(state);
   if (phase === 'ask') return [text, state.playing ? '' : firstTry];
   if (phase === 'answered') return [verdictText(state, stop), firstTry, state.playing ? note : ''];
-  if (phase === 'reached') return [t`Done!`, note];
+  if (phase === 'reached') return [t`Done!`, firstTry, note];
   if (action.do !== 'goal') return [note || text];
   const shown = action.hints.slice(0, hints).map((hint, i) => (isHintSkipped(state, i) ? '' : scenarioText(hint)));
   return [withTouchWording(t`Your turn: ${text}`), firstTry, note, ...shown.map(withTouchWording)];

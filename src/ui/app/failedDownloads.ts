@@ -10,12 +10,12 @@ export function watchFailedImports(): void {
   pageStore.subscribe(({ keepsRuns }) => keepsRuns, updateLoadFailureNotice);
 }
 
-const isOtherRunOrScreen = (state: PageState, before: PageState): boolean =>
-  state.texts.id !== before.texts.id || state.screen !== before.screen;
+const hasClearedNotices = (state: PageState, before: PageState): boolean =>
+  state.texts.id !== before.texts.id || state.screen !== before.screen || state.language !== before.language;
 
 /**
  * The page runs without a style sheet, but any later view may be unusable. So this notice has no time limit, and comes
- * back after another run or screen has cleared the notices. Call this when the page has opened its address.
+ * back after another run, screen or language has cleared the notices. Call this when the page has opened its address.
  */
 export function watchFailedStyleSheets(): void {
   function report(): void {
@@ -24,5 +24,5 @@ export function watchFailedStyleSheets(): void {
     if (lacksStyles && !pageStore.getState().fault) notifyLoadFailure('error');
   }
   report();
-  pageStore.subscribe((state, before) => isOtherRunOrScreen(state, before) && report());
+  pageStore.subscribe((state, before) => hasClearedNotices(state, before) && report());
 }

@@ -30,7 +30,7 @@ export function selectFirstAnswerVerdict(state: PageState): string | null {
   return isRight ? t`Your first answer was right.` : t`Your first answer was wrong.`;
 }
 
-/** Says that an open task has had its first try, or that the run shown has another answer. Otherwise, it's empty. */
+/** Says that an open task has had its first try, or that another run decides the verdict. Otherwise, it's empty. */
 export function selectCountedTryNote(state: PageState): string {
   const first = selectCountedTry(state);
   const stop = state.world?.director.stop;
@@ -41,6 +41,6 @@ export function selectCountedTryNote(state: PageState): string {
   const shown = action.choices[stop.right ?? first.choice ?? -1];
   const answer = choiceText(shown?.text ?? '', action.text).replace(/[.。]$/, '');
   if (stop.right === null) return sentences(t`You answered “${answer}”.`, t`Your first answer counts.`);
-  if (first.right === null || first.right === stop.right) return '';
+  if (first.right === stop.right) return '';
   return t`In this run, the answer is “${answer}”. Your answer counts for the earlier run in which you gave it.`;
 }

@@ -90,11 +90,16 @@ function findFirstTry(state: PageState): CountedTry | null {
 
 /** Records the right choice for an answer whose own run was left before it showed that. It's found as the grader does it. */
 async function recordGradersVerdict(engine: LessonEngine, open: OpenLesson, first: FirstTry): Promise<void> {
-  const { findRightChoice, solutionMoves } = await import('../../homework/marks.ts');
+  const { findRightChoice, GradingError, solutionMoves } = await import('../../homework/marks.ts');
   const { scenario } = open;
   const answer = { stop: first.stop, moves: first.moves ?? [] };
-  const right = await findRightChoice(engine, scenario, await solutionMoves(engine, scenario), answer);
-  if (right !== null) recordTry(open, { ...first, right });
+  try {
+    const right = await findRightChoice(engine, scenario, await solutionMoves(engine, scenario), answer);
+    if (right !== null) recordTry(open, { ...first, right });
+  } catch (error) {
+    // The page then gives no verdict, and tries again at the reader's next visit to this answer.
+    if (!(error instanceof GradingError)) throw error;
+  }
 }
 
 /** A choice counts from the click on, because the run then shows what happens. */

@@ -89,7 +89,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const lastTry = usePageAtStop(selectLastLessonCommand);
   const isWatching = usePageAtStop(hasPendingReplayCommands);
   const task = usePageAtStop(upcomingReplayGoalText);
-  const { choice: picked, hints } = usePageAtStop(selectLessonHelp);
+  const { hints } = usePageAtStop(selectLessonHelp);
   const isOwnWay = usePageAtStop((page) => phase === 'reached' && !playing && goalReachedDifferently(page) !== null);
   const isGraded = usePageAtStop(selectIsGraded);
   const isInPuzzle = usePageAtStop(selectIsInPuzzle);
@@ -120,7 +120,9 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const taskLabel = usePageAtStop((page) => (playing ? null : tryLabel(page, phase)));
   const hasBroken = phase === 'reached' && !playing && goal?.reach.some(({ kind }) => kind === 'violation');
   const isMissed = phase === 'act' && isOffTrack && !isInPuzzle && world.step > (stop?.step ?? 0);
-  useAnnouncement(isMissed && t`The task isn’t done yet. You can go on, or press “Start again”.`);
+  const hasHadTry = usePageAtStop(selectCountedTry) !== null;
+  const isAnswerRight = usePageAtStop(selectIsAnswerRight);
+  useAnnouncement(isMissed && !hasHadTry && t`The task isn’t done yet. You can go on, or press “Start again”.`);
   if (state.isOver && ending !== null) {
     return <Ending kind={ending} fallback={<LoadingCover text={t`Loading…`} />} />;
   }
@@ -180,7 +182,10 @@ export function LessonPanel({ world }: { readonly world: World }) {
           <p className="lesson-note">
             {sentences(
               describeSituation().title,
-              isOffTrack && t`The task isn’t done yet. You can go on, or take back what you’ve tried:`,
+              isOffTrack &&
+                (hasHadTry
+                  ? t`You can go on, or take back what you’ve tried:`
+                  : t`The task isn’t done yet. You can go on, or take back what you’ve tried:`),
             )}{' '}
             {isOffTrack && (
               <TextButton onClick={() => void session.seek({ step: stop.step })}>{t`Start again`}</TextButton>
@@ -202,7 +207,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
         {showsStory && (
           <StoryButton
             isOpen={isStoryOpen}
-            isNeeded={phase === 'answered' && !playing && picked !== stop?.right}
+            isNeeded={phase === 'answered' && !playing && !isAnswerRight}
             onToggle={() => setStoryOpenAt(isStoryOpen ? null : textKey)}
           />
         )}
