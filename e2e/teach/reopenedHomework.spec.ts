@@ -63,7 +63,7 @@ test('an answer is judged by the run in which it was given', { tag: '@phone-only
     await reopen(page, 3);
     await crashAtGoal(playground, 'n2');
     await press(page, 'Show the answer');
-    await expect(label(page)).toHaveText('Right!');
+    await expect(label(page)).toHaveText('Your first answer was right.');
     await expect(note(page, 'In this run, the answer is “No”.')).toBeInViewport();
     expect((await storedTries(page)).at(-1)).toMatchObject({ stop: 4, choice: 1, right: 1 });
   }

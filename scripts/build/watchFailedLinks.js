@@ -4,7 +4,7 @@ document.addEventListener(
   'error',
   ({ target }) => {
     // A browser's extension can add links of its own.
-    if (target.tagName !== 'LINK' || !target.href.startsWith(location.origin)) return;
+    if (target.tagName !== 'LINK' || !target.href.startsWith(`${location.origin}/`)) return;
     // WebKit keeps a failed preload in its memory cache across reloads (its bug 270357). Another kind of request for
     // the file removes it from there, even if that request fails too.
     if (target.rel === 'modulepreload') fetch(target.href).catch(() => {});

@@ -82,9 +82,8 @@ it('ignores the earlier banner of an appended log whose member never started', (
   ).toBe(A);
 });
 
-it('keeps a leader whose followers go on after a second process has failed beside it', () => {
-  const leader = [...life(A, 600), ...failedStart(700, 'etcdmain: bind: address in use')];
-  expect(analyzeLogLines([leader, life(B, 720), life(C, 720)])[0]!.status.leader).toBe(A);
+it('takes no later line of a follower as proof that its leader runs', () => {
+  expectNoLeader([[...life(A, 600), ...failedStart(18_000)], life(B, 18_020)]);
 });
 
 it('ends the role at a banner without a time', () => {
@@ -94,7 +93,7 @@ it('ends the role at a banner without a time', () => {
     '==> Starting Nomad agent...',
     `${iso(18_000)} [ERROR] nomad: failed to start Raft: error="failed to load any existing snapshots"`,
   ];
-  for (const lines of [log, log.toReversed()]) expectNoLeader([lines]);
+  for (const lines of [log, log.toReversed(), log.slice(0, -1)]) expectNoLeader([lines]);
 });
 
 it('ends the roles of a real cluster whose members begin again, as JSON', () => {

@@ -42,8 +42,8 @@ interface PlacedBanner {
 
 /**
  * Places the banners among lines that are in order. A banner doesn't name its writer, so it belongs to the next known
- * line. If there is none, or time goes back because another log was appended, it belongs to the previous one, provided
- * that its own time shows that it came later.
+ * line. If there is none, or time goes back because another log was appended, it belongs to the previous one, unless
+ * it's older than that.
  */
 function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
   const placed: PlacedBanner[] = [];
@@ -56,7 +56,7 @@ function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
     }
     for (const banner of waiting) {
       const isBefore = next !== undefined && (msBetween(banner, next) ?? 0) >= -MAX_STEP_BACK_MS;
-      const isLater = (msBetween(previous, banner) ?? -Infinity) >= 0;
+      const isLater = (msBetween(previous, banner) ?? 0) >= 0;
       const neighbour = isBefore ? next : isLater ? previous : undefined;
       if (neighbour) placed.push({ banner, neighbour, isBefore });
     }

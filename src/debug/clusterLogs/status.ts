@@ -52,14 +52,9 @@ function leaderWitness(
   const own = views.find(({ member }) => member === won?.leader);
   const hasEnded =
     own?.first && own.role !== 'leader' && own.role !== 'follower' && (own.term ?? Infinity) >= (won?.term ?? 0);
-  // A follower would have missed its leader by then. So the banner was that of a second process, beside the running one.
-  const outlastsBanner = (view: MemberView): boolean =>
-    own?.first?.kind === 'begins' && isAfter(endOf(view), own.first, RETRY_MS);
   return views
-    .filter((view) => {
-      const { role, leader, term, first } = view;
+    .filter(({ role, leader, term, first }) => {
       if (role !== 'leader' && role !== 'follower') return false;
-      if (leader === won?.leader && outlastsBanner(view)) return true;
       if (leader === null) return !hasEnded || isAfter(first, own.last);
       return leader === (won?.leader ?? leader) ? !hasEnded : term === null && isAfter(first, won?.outcome?.event);
     })

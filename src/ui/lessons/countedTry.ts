@@ -23,10 +23,12 @@ export function selectIsAnswerRight(state: PageState): boolean | null {
   return choice === null || right === null ? null : choice === right;
 }
 
-/** Returns the verdict after a second, different answer. A plain "Not quite" would seem to be about that one. */
+/** Returns the verdict if a plain "Not quite" would seem to be about a second answer, or about this run. */
 export function selectFirstAnswerVerdict(state: PageState): string | null {
   const isRight = selectIsAnswerRight(state);
-  if (isRight === null || !selectLessonHelp(state).hasPickedAgain || !selectIsGraded(state)) return null;
+  const isOfOtherRun = selectRightChoice(state) !== state.world?.director.stop?.right;
+  const needsSaying = isOfOtherRun || selectLessonHelp(state).hasPickedAgain;
+  if (isRight === null || !needsSaying || !selectIsGraded(state)) return null;
   return isRight ? t`Your first answer was right.` : t`Your first answer was wrong.`;
 }
 
@@ -42,5 +44,5 @@ export function selectCountedTryNote(state: PageState): string {
   const answer = choiceText(shown?.text ?? '', action.text).replace(/[.。]$/, '');
   if (stop.right === null) return sentences(t`You answered “${answer}”.`, t`Your first answer counts.`);
   if (first.right === stop.right) return '';
-  return t`In this run, the answer is “${answer}”. Your answer counts for the earlier run in which you gave it.`;
+  return t`Your answer is judged by your earlier moves. In this run, the answer is “${answer}”.`;
 }

@@ -139,7 +139,7 @@ it('gives the grader’s verdict on a question that depends on a goal, wherever 
       await vi.waitFor(() => expect(selectIsAnswerRight(state())).not.toBeNull(), { interval: 5, timeout: 60_000 });
       const shown = [selectIsAnswerRight(state()), questionResults(state())[1]?.isRight];
       expect(shown).toEqual([result === 'right', result === 'right']);
-      expect(selectCountedTryNote(state()).startsWith('In this run')).toBe(!first.moves![0]!.endsWith(victim));
+      expect(selectCountedTryNote(state()).includes('In this run')).toBe(!first.moves![0]!.endsWith(victim));
     }
   });
   await fc.assert(property, { numRuns: 15 });

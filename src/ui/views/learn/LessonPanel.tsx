@@ -122,7 +122,12 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const isMissed = phase === 'act' && isOffTrack && !isInPuzzle && world.step > (stop?.step ?? 0);
   const hasHadTry = usePageAtStop(selectCountedTry) !== null;
   const isAnswerRight = usePageAtStop(selectIsAnswerRight);
-  useAnnouncement(isMissed && !hasHadTry && t`The task isn’t done yet. You can go on, or press “Start again”.`);
+  useAnnouncement(
+    isMissed &&
+      (hasHadTry
+        ? t`You can go on, or press “Start again”.`
+        : t`The task isn’t done yet. You can go on, or press “Start again”.`),
+  );
   if (state.isOver && ending !== null) {
     return <Ending kind={ending} fallback={<LoadingCover text={t`Loading…`} />} />;
   }
