@@ -6,7 +6,6 @@ import type { ClusterLogFile } from './logFile.ts';
 import { withYear } from './logTime.ts';
 import { MAX_STEP_BACK_MS, oldestFirst } from './memberLogs.ts';
 import type { LogSystem, MemberId } from './report.ts';
-import { msBetween } from './spans.ts';
 import { unwrapLogLine } from './unwrapLine.ts';
 
 type MemberEvents = ReadonlyMap<MemberId, readonly LogEvent[]>;
@@ -33,6 +32,9 @@ export const STARTUP_KINDS: ReadonlySet<LogEventKind> = new Set([
 
 const placeKey = ({ file, line }: LogEvent): string => `${file} ${line}`;
 
+const goesBack = (from: Pick<LogEvent, 'time'>, to: Pick<LogEvent, 'time'>): boolean =>
+  !!from.time && !!to.time && to.time.ms < from.time.ms - MAX_STEP_BACK_MS;
+
 /** A banner, and a known line of the same member that is next to it. */
 interface PlacedBanner {
   readonly banner: LogEvent;
@@ -42,10 +44,13 @@ interface PlacedBanner {
 
 /**
  * Places the banners among lines that are in order. A banner doesn't name its writer, so it belongs to the next known
- * line. If there is none, or time goes back because another log was appended, it belongs to the previous one, unless
- * it's older than that.
+ * line. If there is none, or time goes back because another log was appended, the first banner belongs to the previous
+ * one, provided that it `continues` that log.
  */
-function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
+function placeBanners(
+  lines: readonly LogEvent[],
+  continues: (previous: LogEvent, banner: LogEvent) => boolean,
+): PlacedBanner[] {
   const placed: PlacedBanner[] = [];
   let previous: LogEvent | undefined;
   let waiting: LogEvent[] = [];
@@ -54,12 +59,13 @@ function placeBanners(lines: readonly LogEvent[]): PlacedBanner[] {
       waiting.push(next);
       continue;
     }
-    for (const banner of waiting) {
-      const isBefore = next !== undefined && (msBetween(banner, next) ?? 0) >= -MAX_STEP_BACK_MS;
-      const isLater = (msBetween(previous, banner) ?? 0) >= 0;
-      const neighbour = isBefore ? next : isLater ? previous : undefined;
-      if (neighbour) placed.push({ banner, neighbour, isBefore });
-    }
+    const [first] = waiting;
+    const ofNext = next && waiting.find((banner) => !goesBack(banner, next));
+    if (previous && first && first !== ofNext && continues(previous, first))
+      placed.push({ banner: first, neighbour: previous, isBefore: false });
+    // A file's last line is only assumed to be of the previous writer.
+    if (next && ofNext && (next.kind !== 'unrecognised' || (previous && continues(previous, ofNext))))
+      placed.push({ banner: ofNext, neighbour: next, isBefore: true });
     waiting = [];
     previous = next;
   }
@@ -75,7 +81,13 @@ function findBanners(system: LogSystem, { name: file, texts, streams }: ClusterL
     const known = streams
       .filter((stream) => stream.system === system && stream.source === source)
       .flatMap(({ lines }) => lines);
-    return placeBanners(oldestFirst([...events, ...known].sort((a, b) => a.line - b.line)));
+    // The lines between the two are unknown to the parser, but show how long the earlier log went on.
+    const continues = (previous: LogEvent, banner: LogEvent): boolean =>
+      !texts
+        .slice(Math.min(previous.line, banner.line) - 1, Math.max(previous.line, banner.line))
+        .map((text) => unwrapLogLine(text))
+        .some((line) => line.source === source && goesBack(line, banner));
+    return placeBanners(oldestFirst([...events, ...known].sort((a, b) => a.line - b.line)), continues);
   });
 }
 
