@@ -124,7 +124,7 @@ async function doLesson({ page, inRole }: Playground, answer: string, givesUp: b
   await button(page, answer).click();
   await expect(page.getByText('has it, too')).toBeVisible();
   await button(page, 'Continue').click();
-  await expect(page.getByText('Your turn')).toBeVisible();
+  await expect(page.getByText(isFirstTry ? 'Your turn' : 'Already done')).toBeVisible();
   if (givesUp)
     for (const name of ['Hint', 'Give up and see a solution (0 points)', 'Continue']) await button(page, name).click();
   else await inRole('crashed').click();
