@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { SCREENS } from './e2e/support/screens.ts';
 import { findChromium } from './scripts/setup.mjs';
+import { byBreadth } from './scripts/suites.ts';
 
 const port = Number(process.env.E2E_PORT ?? 4173);
 const address = `http://127.0.0.1:${port}/`;
@@ -17,10 +18,13 @@ const chromium = findChromium();
 // Tags select the screens and the suite of a test. Without a tag, it runs on the desktop, in the long suite.
 //   @phone        also on the phone       @quick        its desktop run is in the quick suite
 //   @phone-only   only on the phone       @quick-phone  its phone run is in the quick suite
+//   @phone-first  the same steps on both screens, so the desktop run needs FULL_BREADTH=1
 const suite = process.env.SUITE || 'both';
 if (!['quick', 'long', 'both'].includes(suite)) {
   throw new Error(`SUITE is "${suite}". Set it to quick or long, or leave it unset to run both.`);
 }
+
+const NOT_ON_DESKTOP = byBreadth({ sample: /@phone-(only|first)/, full: /@phone-only/ });
 
 /** A project's filters: the tests that aren't `excluded`, and of those the ones in the chosen suite. */
 function testsOf(excluded: RegExp, quick: RegExp) {
@@ -97,7 +101,7 @@ export default defineConfig({
     },
   },
   projects: [
-    { name: 'desktop', ...testsOf(/@phone-only/, /@quick(?!-phone)/), use: { viewport: SCREENS.laptop } },
+    { name: 'desktop', ...testsOf(NOT_ON_DESKTOP, /@quick(?!-phone)/), use: { viewport: SCREENS.laptop } },
     {
       name: 'phone',
       ...testsOf(/^(?!.*@(quick-)?phone)/, /@quick-phone/),

@@ -15,7 +15,7 @@ const DIALOGS = {
   'Show help and keyboard shortcuts': 'Help',
 };
 
-test('every view', { tag: '@phone' }, async ({ playground }) => {
+test('every view', { tag: '@phone-first' }, async ({ playground }) => {
   await playground.open(`${BROKEN.link}&sel=n1`);
   await test.step('the whole page', async () => expect(await axeViolations(playground)).toEqual([]));
   for (const name of new Set(['Events', 'Story', ...(await playground.views())])) {
@@ -47,7 +47,7 @@ test('every area', async ({ playground }) => {
   await test.step('MIT’s lab tests', async () => expect(await axeViolations(playground)).toEqual([]));
 });
 
-test('every dialog', { tag: '@phone' }, async ({ playground }) => {
+test('every dialog', { tag: '@phone-first' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open(BROKEN.link);
   await test.step('the palette', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { findChromium, findFirefox, findWebKit } from '../../scripts/setup.mjs';
+import { byBreadth } from '../../scripts/suites.ts';
 import { PRESETS } from '../../src/content/presets/presets.ts';
 import { ELECTED, endOf, fingerprintOf, momentAfter, presetAt } from '../support/engine.ts';
 import { type StaticHost, startHost } from '../support/staticHost.ts';
@@ -258,6 +259,15 @@ const BESIDE_CHROMIUM: Checks = {
   },
 };
 
+/** These checks have found a fault of one browser, or are about what browsers do differently. */
+const IN_BOTH = /saved picture|diagram|strip|sandboxed|fingerprint|policy/;
+
+/** In the sample, Firefox and WebKit take turns with the other checks. Reload has failed only in WebKit. */
+function isInSample(browser: string, title: string, index: number): boolean {
+  if (title.includes('Reload')) return browser === 'WebKit';
+  return browser === 'Chromium' || IN_BOTH.test(title) || index % 2 === Number(browser === 'WebKit');
+}
+
 for (const { name, variable, path, start } of BROWSERS) {
   test.describe(`in ${name}`, () => {
     test.skip(path === null, `${name} is missing. Run \`npm run setup\`, or set ${variable}.`);
@@ -269,7 +279,9 @@ for (const { name, variable, path, start } of BROWSERS) {
     });
     test.afterAll(() => driver?.close());
 
-    for (const [title, check] of Object.entries({ ...IN_ALL, ...(name !== 'Chromium' && BESIDE_CHROMIUM) })) {
+    const checks = Object.entries({ ...IN_ALL, ...(name !== 'Chromium' && BESIDE_CHROMIUM) });
+    const sample = checks.filter(([title], i) => isInSample(name, title, i));
+    for (const [title, check] of byBreadth({ sample, full: checks })) {
       test(title, async ({ baseURL }) => {
         const visitor = visitorOn(driver, String(baseURL));
         await check(visitor);

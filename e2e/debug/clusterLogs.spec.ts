@@ -90,7 +90,7 @@ const NO_MAJORITY = [
 ].join('\n');
 
 test('pasted lines show why there is no leader, also after a reload, and link to a question', {
-  tag: '@phone',
+  tag: '@phone-first',
 }, async ({ playground }) => {
   const { page } = playground;
   await page.goto('./?area=debug');

@@ -66,7 +66,7 @@ test('the check notices a text that leaves the screen, and an outline through a 
   );
 });
 
-test('the check notices log cells that lie on one spot, or are invisible', { tag: '@phone' }, async ({
+test('the check notices log cells that lie on one spot, or are invisible', { tag: '@phone-first' }, async ({
   playground,
   page,
 }) => {

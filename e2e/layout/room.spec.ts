@@ -83,14 +83,18 @@ test('no button is cut off, whatever runs and however large the window is', asyn
   }
 });
 
-test('the longest word there may be makes no part wider than the window', { tag: '@phone' }, async ({ playground }) => {
+test('the longest word there may be makes no part wider than the window', { tag: '@phone-first' }, async ({
+  playground,
+}) => {
   await playground.open(`raft 1\nawait leader\ncall c1 put x ${'W'.repeat(1000)}\nawait answered\n`);
   await playground.show('Script');
   await expect(playground.page.getByRole('textbox', { name: 'Scenario text' })).toBeVisible();
   expect(await tooWide(playground)).toBeLessThanOrEqual(0);
 });
 
-test('a long caption keeps clear of the clerks, and can be read whole', { tag: '@phone' }, async ({ playground }) => {
+test('a long caption keeps clear of the clerks, and can be read whole', { tag: '@phone-first' }, async ({
+  playground,
+}) => {
   const { page } = playground;
   const caption = `${'a long caption goes on and on '.repeat(30)}to its end`;
   await playground.open(`raft 1\nnote ${caption}\nawait leader\nwait 1000\n`);
@@ -108,7 +112,7 @@ test('a long caption keeps clear of the clerks, and can be read whole', { tag: '
   expect(await playground.step()).toBe(step);
 });
 
-test('what is said of a broken rule is never cut, however many clients there are', { tag: '@phone' }, async ({
+test('what is said of a broken rule is never cut, however many clients there are', { tag: '@phone-first' }, async ({
   playground,
 }) => {
   const { page } = playground;
@@ -200,7 +204,7 @@ test('the time until a message is lost isn’t read as the time of a crash', asy
   await expect(line).toHaveText('next, in 250 ms: a message to n1 is lost');
 });
 
-test('nothing moves when the timeline comes', { tag: '@phone' }, async ({ playground }) => {
+test('nothing moves when the timeline comes', { tag: '@phone-first' }, async ({ playground }) => {
   const { page } = playground;
   const bring = await delayRequest(page, '**/play-*.js');
   await playground.open();
@@ -248,7 +252,7 @@ test('no line of a sentence begins with a comma, however wide it is', async ({ p
   expect(wrong).toEqual([]);
 });
 
-test('a condition to run until is read whole, and so is its name', { tag: '@phone' }, async ({ playground }) => {
+test('a condition to run until is read whole, and so is its name', { tag: '@phone-first' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&p=word-count');
   await playground.jump('Breakpoints…');

@@ -85,7 +85,7 @@ test('the reader’s run outlasts the pictures and the answer', async ({ playgro
   await expect(answer(page)).toContainText(STALE);
 });
 
-test('a link opens the answer, with its lesson one click away', { tag: '@phone' }, async ({ playground }) => {
+test('a link opens the answer, with its lesson one click away', { tag: '@phone-first' }, async ({ playground }) => {
   const { page } = playground;
   await playground.open('#v=1&q=figure-8');
   await expect(answer(page)).toContainText('an earlier term');

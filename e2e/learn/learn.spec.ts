@@ -170,9 +170,9 @@ test('at the first visit time runs and one click crashes the leader; Play is a c
   await expect(textOf(page)).toHaveCount(0);
 });
 
-test('the first lesson has one row of dots, and ends with the reader’s own cluster in Play', { tag: '@phone' }, async ({
-  playground,
-}) => {
+test('the first lesson has one row of dots, and ends with the reader’s own cluster in Play', {
+  tag: '@phone-first',
+}, async ({ playground }) => {
   const { page } = playground;
   await playground.open(firstLessonAt(goalWith('crash any follower')));
   await expect(textOf(page)).toContainText('a follower to crash it', inWords);

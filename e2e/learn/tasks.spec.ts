@@ -104,7 +104,7 @@ test('a move plays on after a reload, and Back then leads to the task', async ({
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
 
-test('a click on the marked client does its task', { tag: '@phone' }, async ({ playground, page }) => {
+test('a click on the marked client does its task', { tag: '@phone-first' }, async ({ playground, page }) => {
   const goal = goalWith('call c1');
   await playground.open(firstLessonAt(goal));
   await expectStop(page, goal);

@@ -129,7 +129,7 @@ test('a book that fails keeps the form’s text and the old run, and a link says
   await expect(page.getByRole('heading', { name: 'The book couldn’t be downloaded' })).toBeVisible();
 });
 
-test('no press reaches the run that a job replaces', { tag: '@phone' }, async ({ playground, page }) => {
+test('no press reaches the run that a job replaces', { tag: '@phone-first' }, async ({ playground, page }) => {
   const bring = await delayRequest(page, BOOK);
   await playground.open(ELECTED.link);
   await playground.tool('Crash').focus();
