@@ -8,8 +8,15 @@ const textOf = (files: readonly string[]): string =>
 
 export const MANUAL_TEXT = textOf(PAGES.map((name) => `reference/${name}.md`));
 
-const ALL_DOCS = textOf(
-  readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md')),
+const ALL_DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
+
+/** Every code block of the docs that is a whole scenario. `nth` counts those of its page, from 1. */
+export const MANUAL_SCRIPTS = ALL_DOCS.flatMap((file) =>
+  [...textOf([file]).matchAll(/^```\w*\n(raft 1\n.*?)^```/gms)].map(([, text = ''], i) => ({
+    page: file.replaceAll('\\', '/'),
+    nth: i + 1,
+    text,
+  })),
 );
 
-export const MANUAL_EXAMPLES = [...ALL_DOCS.matchAll(/^```raft\n(.*?)^```/gms)].map((match) => match[1] as string);
+export const MANUAL_EXAMPLES = MANUAL_SCRIPTS.map(({ text }) => text);

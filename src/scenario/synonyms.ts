@@ -32,6 +32,7 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   campaign: ['timeout', 'election'],
   beat: ['heartbeat'],
   compact: ['snapshot'],
+  maxraftstate: ['snapshot'],
   handover: ['transfer'],
   promote: ['transfer', 'promote'],
   enable: ['switch'],

@@ -13,6 +13,7 @@ import type { Command } from '../model/scenario/command.ts';
 import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
 import type { PlacedNote } from '../model/scenario/moment.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
+import type { VacuousCheck } from '../model/scenario/vacuousCheck.ts';
 
 /** Each request works for about `budgetMs`. Send `moreLines` to the same worker until the run is over, or just stop asking. */
 export type LinesRequest =
@@ -82,6 +83,7 @@ export interface LineResult {
   readonly late?: LateMessages;
   readonly hits?: LineHits;
   readonly miss?: Miss;
+  readonly vacuous?: VacuousCheck;
   readonly arrivalAdvice?: ArrivalAdvice;
   readonly breach?: LineBreach;
   /** The line has one of the trial's `commandsWithoutEffect`. */

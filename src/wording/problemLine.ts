@@ -1,14 +1,16 @@
 // Error texts for transcripts and JSON reports. Programs read them, so they stay English and keep their released wording.
+
 import type { MissingInput } from '../model/jobs/mapreduce.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ConditionMismatch } from '../model/problems/mismatch.ts';
-import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
+import type { FailedCheck, ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { RuleFault } from '../model/raft/userRule.ts';
 import { inEnglish } from '../translations/translate.ts';
 import { missingInputText } from './jobs/missingInput.ts';
 import { commandRefusalText } from './problems/commandRefusal.ts';
 import { conditionMismatchText } from './problems/mismatch.ts';
 import { ruleFaultText } from './problems/ruleFault.ts';
+import { setupMistakeText } from './problems/scriptProblem.ts';
 import { formatterByCode } from './text/textsByCode.ts';
 
 /** First words that become lower case in a clause. Any other first word is a name and keeps its case. */
@@ -37,11 +39,16 @@ export function conditionMismatchLine(mismatch: ConditionMismatch): string {
   return isOfKey ? text.slice(0, -1) : clause(text);
 }
 
+/** Says what a failed check has found instead, and why. */
+function butClause({ mismatch, mistake }: FailedCheck<ConditionMismatch | null>): string {
+  const cause = mistake ? `. ${inEnglish(() => setupMistakeText(mistake)).slice(0, -1)}` : '';
+  return mismatch ? `, but ${conditionMismatchLine(mismatch)}${cause}` : '';
+}
+
 export const scriptProblemLine = formatterByCode<ScriptProblem>({
-  expect: ({ condition, mismatch }) => `expected “${condition}”, but ${conditionMismatchLine(mismatch)}`,
-  always: ({ condition, mismatch }) => `expected “${condition}” at all times, but ${conditionMismatchLine(mismatch)}`,
-  await: ({ condition, within, mismatch }) =>
-    `waited ${within} ms for “${condition}”${mismatch ? `, but ${conditionMismatchLine(mismatch)}` : ''}`,
+  expect: (check) => `expected “${check.condition}”${butClause(check)}`,
+  always: (check) => `expected “${check.condition}” at all times${butClause(check)}`,
+  await: (check) => `waited ${check.within} ms for “${check.condition}”${butClause(check)}`,
   agree: ({ within, mismatch }) =>
     `expected the servers to agree${within === null ? '' : ` within ${within} ms`}, but ${conditionMismatchLine(mismatch)}`,
   reveal: ({ right }) => `expected exactly one choice to be right, but ${right === 0 ? 'none is' : `${right} are`}`,

@@ -61,9 +61,18 @@ export async function runRows(
   const notable: SeedRun[][] = plans.map(() => []);
   let done = 0;
   const onRun = (row: number, output: RunOutput): void => {
-    const { seed, verdict, lines, dot, faults: found = [], linesWithoutEffect, missedFaults = [] } = output;
-    if (verdict !== 'unchecked' && found.length + linesWithoutEffect.length + missedFaults.length > 0)
-      notable[row]?.push({ seed, faults: found, linesWithoutEffect, missedFaults });
+    const {
+      seed,
+      verdict,
+      lines,
+      dot,
+      faults: found = [],
+      linesWithoutEffect,
+      missedFaults = [],
+      vacuousLines = [],
+    } = output;
+    if (verdict !== 'unchecked' && [found, linesWithoutEffect, missedFaults, vacuousLines].flat().length > 0)
+      notable[row]?.push({ seed, faults: found, linesWithoutEffect, missedFaults, vacuousLines });
     printLines(lines);
     totals[verdict]++;
     if (dot) rows[row]?.dots.push({ seed, values: dot.values });

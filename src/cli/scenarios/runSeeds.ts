@@ -56,12 +56,13 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
   const { name, row, codeNotRun, output } = plan;
   if (output === 'table' && seed !== null && plan.until === null) {
     const dot = runDot(plan.scenario, seed, plan.data);
-    const { faults = [], linesWithoutEffect, missedFaults = [] } = dot;
+    const { faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [] } = dot;
     return {
       seed,
       faults,
       linesWithoutEffect,
       missedFaults,
+      vacuousLines,
       verdict: dot.ok ? 'passed' : 'failed',
       lines: [],
       steps: dot.steps,
@@ -82,6 +83,7 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
     faults: runFaults(outcome),
     linesWithoutEffect: outcome.linesWithoutEffect,
     missedFaults: outcome.missedFaults,
+    vacuousLines: outcome.vacuousChecks.map(({ line }) => line),
     lines: output === 'table' ? [] : lines,
     steps: outcome.world.step,
     dot,

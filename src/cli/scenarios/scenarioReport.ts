@@ -16,7 +16,9 @@ import { print } from '../../scenario/print.ts';
 import { violationText } from '../../wording/breaches/violation.ts';
 import { eventLine } from '../../wording/line.ts';
 import { missingInputLine, scriptProblemLine } from '../../wording/problemLine.ts';
-import { fateText, missAdviceText, neededRepairText } from '../../wording/scenario/fateText.ts';
+import { fateText, missAdviceText } from '../../wording/scenario/fateText.ts';
+import { noEffectText } from '../../wording/scenario/noEffectText.ts';
+import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
@@ -29,6 +31,7 @@ const LINEARIZABLE = { linearizable: true, illegal: false, unknown: 'unknown' } 
 export function scenarioResultJson(name: string, outcome: HeadlessResult): object {
   const { scenario, world, ok, failures, violations, history } = outcome;
   const notes = notesOf(outcome);
+  const vacuousChecks = outcome.vacuousChecks.map(({ line, vacuity }) => ({ line, reason: vacuity.code }));
   return {
     scenario: name,
     seed: scenario.setup.seed,
@@ -52,6 +55,7 @@ export function scenarioResultJson(name: string, outcome: HeadlessResult): objec
     })),
     linesWithoutEffect: outcome.linesWithoutEffect,
     ...(outcome.missedFaults.length > 0 && { missedFaults: outcome.missedFaults }),
+    ...(vacuousChecks.length > 0 && { vacuousChecks }),
     ...(notes.length > 0 && { notes }),
     servers: Object.fromEntries(serversOf(world).map((server) => [server.id, jsonServer(server)])),
     operations: toArray(world.operations),
@@ -85,24 +89,30 @@ export function withoutEffectLines({ linesWithoutEffect: lines }: HeadlessResult
   return [`  ${start} ${lines.join(', ')}`];
 }
 
-/** Explains the repairs without effect and the faults that missed. `triesAdvice` allows further runs to find advice. */
+/**
+ * Explains the lines without effect, the faults that missed and the vacuous checks. `triesAdvice` allows further runs to
+ * find advice.
+ */
 export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): string[] {
-  const { scenario, data, idleRepairs, nextCommands, missedFaults } = outcome;
+  const { scenario, data, idleRepairs, refusals, nextCommands, missedFaults, vacuousChecks } = outcome;
   const findLine = createLineFinder(scenario);
   const adviser = createArrivalAdviser(scenario, outcome, data);
   if (triesAdvice) adviser.run();
-  const repairs = outcome.linesWithoutEffect.flatMap((line) => {
-    const repair = idleRepairs.find(({ origin }) => findLine(origin) === line);
-    return repair ? `  warning: line ${line}: ${neededRepairText(repair.needed)}` : [];
+  const idle = outcome.commandsWithoutEffect.flatMap((origin) => {
+    const line = findLine(origin);
+    const needed = idleRepairs.find((repair) => repair.origin === origin)?.needed;
+    return line === undefined ? [] : warningLine(line, noEffectText(refusals.get(origin) ?? null, needed));
   });
   const faults = missedFaults.flatMap(({ line, miss }) => {
     const hit = nextCommands.find((command) => command.hit && findLine(command.origin) === line)?.hit;
     if (!hit) return [];
     const what = fateText(hit) || `The message is dropped at ${secondsText(hit.at)} s.`;
-    return `  warning: line ${line}: ${sentences(what, missAdviceText(miss, hit, adviser.byLine.get(line)))}`;
+    return warningLine(line, sentences(what, missAdviceText(miss, hit, adviser.byLine.get(line))));
   });
-  return [...repairs, ...faults];
+  return [...idle, ...faults, ...vacuousChecks.map((check) => warningLine(check.line, vacuityText(check)))];
 }
+
+const warningLine = (line: number, text: string): string => `  warning: line ${line}: ${text}`;
 
 function counted(world: World): object {
   const { messages, bytes, elections, commits, snapshots } = totalsOf(world);

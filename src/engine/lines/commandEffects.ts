@@ -2,6 +2,7 @@
 
 import type { EventRef, StepIndex } from '../../model/base/ids.ts';
 import type { Event, EventOf } from '../../model/event.ts';
+import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import type { Command, MessageCommand } from '../../model/scenario/command.ts';
 import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
 import type { MessageHit } from '../../model/scenario/messageHit.ts';
@@ -36,6 +37,7 @@ interface CommandEffects {
   results(world: World): {
     /** The commands that have run, and have had no effect in any round. */
     readonly commandsWithoutEffect: CommandOrigin[];
+    readonly refusals: ReadonlyMap<CommandOrigin, CommandRefusal>;
     readonly nextCommands: NextCommand[];
     readonly idleRepairs: IdleRepair[];
   };
@@ -67,6 +69,7 @@ function judgeRepairs(commands: readonly PerformedCommand[], end: World): IdleRe
 
 export function watchCommandEffects(scenario: Scenario): CommandEffects {
   const hadEffect = new Map<CommandOrigin, boolean>();
+  const refusals = new Map<CommandOrigin, CommandRefusal>();
   /** The `next` commands that haven't met a message yet, by their events. */
   const waiting = new Map<string, { readonly origin: CommandOrigin; readonly verb: MessageHit['verb'] }>();
   const hits = new Map<StepIndex, { readonly origin: CommandOrigin; readonly hit: Omit<MessageHit, 'fate'> | null }>();
@@ -89,8 +92,9 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
     after: World,
   ): void {
     if (!hadEffect.has(origin)) hadEffect.set(origin, false);
-    if (event.type !== 'CommandPerformed') return;
-    if (isNextCommand(event.command)) {
+    if (event.type === 'CommandIgnored') {
+      if (!refusals.has(origin)) refusals.set(origin, event.refusal);
+    } else if (isNextCommand(event.command)) {
       waiting.set(keyOf(event), { origin, verb: event.command.type });
       hits.set(event.step, { origin, hit: null });
     } else if (repairsNothing(event, before, after)) {
@@ -133,6 +137,7 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
       const harmless = new Set(all.filter(({ needed }) => needed.length === 0).map(({ origin }) => origin));
       return {
         commandsWithoutEffect: [...hadEffect].flatMap(([origin, had]) => (had || harmless.has(origin) ? [] : origin)),
+        refusals,
         nextCommands: [...hits].map(([step, { origin, hit }]) => ({
           step,
           origin,

@@ -34,7 +34,8 @@ export function failedCheckObstacle(condition: Condition, shown: World, end: Wor
   if (behind && isCutFromLeader(end, behind)) return isCutFromLeader(shown, behind) ? { code: 'cut' } : null;
   const group = behind?.group ?? (end.setup.shards === 0 ? MAIN_GROUP : null);
   const advice = group !== null && NEED_LEADER.includes(condition.kind) ? leaderAdvice(group, shown, end) : null;
-  return advice ?? (mismatch.code === 'still-waiting' ? requestAdvice(mismatch.node, shown, end) : null);
+  const isOfRequest = mismatch.code === 'still-waiting' || mismatch.code === 'request-open';
+  return advice ?? (isOfRequest ? requestAdvice(mismatch.node, shown, end) : null);
 }
 
 function leaderAdvice(group: GroupId, shown: World, end: World): LineAdvice | null {

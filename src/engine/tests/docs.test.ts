@@ -1,35 +1,50 @@
-// Every example in the language's manual is run: whatever the language can say, the engine can do.
+// Every script of the manual works when it's copied out.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
-import { MANUAL_EXAMPLES } from '../../scenario/manual.fixture.ts';
+import { warningLines } from '../../cli/scenarios/scenarioReport.ts';
+import { setUserRulesEnabled, withCustomJobResults } from '../../cli/scenarios/userCode.ts';
+import { loadJobBook } from '../../content/books/books.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { MANUAL_SCRIPTS } from '../../scenario/manual.fixture.ts';
 import { parse } from '../../scenario/parse.ts';
-import { scriptProblemLine } from '../../wording/problemLine.ts';
 
-describe('the examples of the language’s manual', () => {
-  it('are many', () => expect(MANUAL_EXAMPLES.length).toBeGreaterThan(10));
+/** Runs a script as the CLI does with `--run-code`. */
+async function outcomeOf(text: string) {
+  const scenario = builtInScenario(text);
+  await setUserRulesEnabled(scenario, true);
+  const data = await withCustomJobResults('', scenario, await loadJobBook(scenario.setup));
+  const outcome = runHeadless(scenario, { until: null, data });
+  await setUserRulesEnabled(scenario, false);
+  const failedLines = outcome.failures.map(({ line }) => line);
+  return { ok: outcome.ok, failedLines, warnings: warningLines(outcome, false) };
+}
 
-  it.each(MANUAL_EXAMPLES.map((text, i) => [i + 1, text] as const))('example %i runs', (_, text) => {
-    const parsed = parse(text);
-    if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
-    const { world, failures, missedFaults, idleRepairs } = runHeadless(parsed.scenario, { until: null });
-    expect([...missedFaults, ...idleRepairs], text).toEqual([]);
-    // An example may expect what its few lines do not bring about; each such line fails, and the run goes on.
-    for (const { line, problem } of failures) {
-      expect(line).toBeGreaterThan(0);
-      expect(scriptProblemLine(problem)).toMatch(/^(expected|waited|this)/);
-    }
-    expect(world.director.frames).toEqual([]);
-  });
+const PASSED = { ok: true, failedLines: [], warnings: [] };
+
+describe('the scripts of the manual', () => {
+  // That page's script is for a user's program, which forwards a request from a follower.
+  const scripts = MANUAL_SCRIPTS.filter(({ page }) => page !== 'debug/run.md');
+
+  it('are many', () => expect(scripts.length).toBeGreaterThan(20));
+
+  it.each(scripts)(
+    'script $nth of $page passes without a warning, or fails as its page says',
+    async ({ page, text }) => {
+      const line = /\*\*Line (\d+) fails\*\*/.exec(readFileSync(`docs/${page}`, 'utf8'))?.[1];
+      expect(await outcomeOf(text)).toEqual(line ? { ...PASSED, ok: false, failedLines: [Number(line)] } : PASSED);
+    },
+  );
 });
 
-it.each(['README.md', 'README-zh-CN.md'])('the scenario in %s passes', (file) => {
-  const parsed = parse(/```raft\n(.*?)```/s.exec(readFileSync(file, 'utf8'))?.[1] ?? '');
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.errors));
-  const { world, failures } = runHeadless(parsed.scenario, { until: { tick: 5000 } });
-  expect([failures, world.director.frames, world.operations.size]).toEqual([[], [], 2]);
+it.each(['README.md', 'README-zh-CN.md'])('the scenario in %s passes, and its read can fail again', async (file) => {
+  const text = /```raft\n(.*?)```/s.exec(readFileSync(file, 'utf8'))![1]!;
+  expect(await outcomeOf(text)).toEqual(PASSED);
+  const read = text.slice(text.indexOf('call c1 get'));
+  expect(await outcomeOf(`${text}${read}`)).toEqual(PASSED);
+  expect(await outcomeOf(`${text}crash servers\n${read}`)).toMatchObject({ ok: false });
 });
 
 for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5], (seed) => seed === 1))
@@ -44,8 +59,8 @@ for (const [seeds, suite] of bySuite([1, 2, 3, 4, 5], (seed) => seed === 1))
         const text = `raft 1\nseed ${seed}\n${row.startsWith('logs') ? '' : start}\n${row}`;
         const parsed = parse(text);
         if (!parsed.ok) throw new Error(JSON.stringify([row, parsed.errors]));
-        const { world, failures, missedFaults, idleRepairs } = runHeadless(parsed.scenario, { until: { tick: 3000 } });
-        expect.soft([...missedFaults, ...idleRepairs], text).toEqual([]);
-        expect.soft([failures, world.director.frames], text).toEqual([[], []]);
+        const outcome = runHeadless(parsed.scenario, { until: { tick: 3000 } });
+        expect.soft(warningLines(outcome, false), text).toEqual([]);
+        expect.soft([outcome.failures, outcome.world.director.frames], text).toEqual([[], []]);
       }
   });

@@ -34,6 +34,7 @@ import { sendingKey } from '../lines/messageFates.ts';
 import { missedFaults } from '../lines/missedFaults.ts';
 import { lagOf } from '../lines/obstacles.ts';
 import { isRepair } from '../lines/repairs.ts';
+import { watchVacuousChecks } from '../lines/vacuousChecks.ts';
 import { createVisitLog } from '../lines/visitLog.ts';
 import type { RunPosition } from '../timeline/advance.ts';
 import { runningLeader } from '../world/conditions.ts';
@@ -56,6 +57,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     ...annotations.map(({ line }) => line),
   ]);
   const lateMessages = watchLateMessages();
+  const vacuity = watchVacuousChecks();
   const breaches = new Map<number, LineBreach>();
   /** The visits of `next` commands and repairs, by their steps. Only the end of the run tells what they did. */
   const openVisits = new Map<StepIndex, { readonly visit: LineVisit; readonly statement: Statement | undefined }>();
@@ -77,6 +79,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       const text = events.find((event) => event.type === 'NoteShown')?.text;
       if (text && captions.length < MAX_VISITS) captions.push({ step: world.step, tick: world.now, text });
       lateMessages.onStep(events, world);
+      vacuity.onStep(events, before.world, world);
       before = { world, done };
     },
     onAnnotation: ({ line, tick, action }, world, failure) => {
@@ -202,12 +205,15 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     }
     const misses = new Map(missedFaults(scenario, result).map(({ line, miss }) => [line, miss]));
     const withoutEffect = new Set(linesWithoutEffect(scenario, result.commandsWithoutEffect));
+    const vacuousByLine = new Map(vacuity.results(result).map((check) => [check.line, check]));
     const results = log.results();
     const lines = results.lines.map((one) => {
       const late = lateMessages.byLine.get(one.line);
       const [hits, miss, breach] = [hitsByLine.get(one.line), misses.get(one.line), breaches.get(one.line)];
       const arrivalAdvice = arrivalAdviser?.byLine.get(one.line);
+      const vacuous = vacuousByLine.get(one.line);
       const effects = {
+        ...(vacuous && { vacuous }),
         ...(hits && { hits }),
         ...(miss && { miss }),
         ...(arrivalAdvice && { arrivalAdvice }),

@@ -18,7 +18,8 @@ import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
 import { missedFaults } from '../lines/missedFaults.ts';
 import { runFaults } from '../lines/runFaults.ts';
 import { createDirector } from '../world/director.ts';
-import { runTrial, type TrialOptions, type TrialResult } from './trial.ts';
+import type { TrialOptions } from './trial.ts';
+import { runWatchedTrial, type WatchedTrial } from './watchedTrial.ts';
 
 /** Runs the scenario of a row with one seed. Without measures, the lines after a wait in vain still count, so it goes on. */
 export function runDot(scenario: Scenario, seed: number, data?: JobData): Dot {
@@ -34,19 +35,19 @@ interface MeasuredOptions extends Pick<TrialOptions, 'until' | 'data' | 'onEvent
 export function runMeasured(
   scenario: Scenario,
   { until, data, onEvents, outlastsTimeout }: MeasuredOptions,
-): { readonly dot: Dot; readonly trial: TrialResult } {
+): { readonly dot: Dot; readonly trial: WatchedTrial } {
   const { script, setup } = scenario;
   const measured = new Map<string, { value: number; step: number }>();
   let director: Director = createDirector(script);
   let goesOn = true;
   let waitStart: RunMoment = { step: 0, at: 0 };
   const waitStarts = new Map<StepIndex, RunMoment>();
-  const trial = runTrial(scenario, {
+  const trial = runWatchedTrial(scenario, {
     until,
     data,
     hasTime: () => goesOn,
-    onEvents(events, world, done) {
-      onEvents?.(events, world, done);
+    onEvents(events, world, done, before) {
+      onEvents?.(events, world, done, before);
       if (world.step >= MEASURE_LIMITS.steps) goesOn = false;
       if (world.director === director) return;
       const taken = valueMeasured(director, world);
@@ -76,6 +77,7 @@ export function runMeasured(
     steps: trial.world.step,
     linesWithoutEffect: linesWithoutEffect(scenario, trial.commandsWithoutEffect),
     ...(missed.length > 0 && { missedFaults: missed }),
+    ...(trial.vacuousChecks.length > 0 && { vacuousLines: trial.vacuousChecks.map(({ line }) => line) }),
   };
   return { dot, trial };
 }

@@ -5,6 +5,7 @@ import { toArray } from '../../model/base/list.ts';
 import type { Event } from '../../model/event.ts';
 import type { Violation } from '../../model/ghost.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
+import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { isGoalOpen, type ScriptFailure } from '../../model/scenario/director.ts';
 import type { Annotation, Cursor, Scenario, UserCommand } from '../../model/scenario/scenario.ts';
@@ -12,13 +13,13 @@ import { stopContents } from '../../model/scenario/stopContents.ts';
 import { actionConditions, allActions } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
 import { DEFAULT_AWAIT_MS, TRIAL_TAIL_MS } from '../../scenario/bounds.ts';
-import { printCondition } from '../../scenario/printCondition.ts';
 import type { TrialReply } from '../../wire/protocol.ts';
 import { decideLinearizability } from '../history/linearizability.ts';
 import { type CommandOrigin, type IdleRepair, type NextCommand, watchCommandEffects } from '../lines/commandEffects.ts';
 import { advanceRun, isAnnotationDue, nextStepTick, type RunPosition, sortUserCommands } from '../timeline/advance.ts';
 import { CHECKED_STEPPER, type Stepper, simulatedSource } from '../timeline/source.ts';
 import { evaluateCondition } from '../world/conditions.ts';
+import { describeFailedCheck } from '../world/failedCheck.ts';
 import { goalSolutionCommands, missedGoalFailure } from '../world/stops.ts';
 
 export interface TrialResult {
@@ -39,6 +40,8 @@ export interface TrialResult {
   readonly fault: Event | null;
   /** The commands that ran, but were ignored or met no message in every round. They don't fail the run. */
   readonly commandsWithoutEffect: readonly CommandOrigin[];
+  /** Why each command was refused, the first time that it was. */
+  readonly refusals: ReadonlyMap<CommandOrigin, CommandRefusal>;
   readonly nextCommands: readonly NextCommand[];
   readonly idleRepairs: readonly IdleRepair[];
   /** The step of the latest check that a line has made. An `always` doesn't count. */
@@ -50,8 +53,8 @@ export interface TrialOptions {
   readonly until: Cursor | null;
   /** The input of the scenario's MapReduce job. */
   readonly data?: JobData | undefined;
-  /** Gets the events of each step, the world after it, and the number of user commands so far. */
-  readonly onEvents?: (events: readonly Event[], world: World, done: number) => void;
+  /** Gets the events of each step, the world after it, the number of user commands so far, and the world before it. */
+  readonly onEvents?: (events: readonly Event[], world: World, done: number, before: World) => void;
   /** `failure` is null for a note, and for an `expect` that holds. */
   readonly onAnnotation?: (annotation: Annotation, world: World, failure: ScriptFailure | null) => void;
   /** Default: `CHECKED_STEPPER`. */
@@ -121,7 +124,7 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
     const next = advanceRun(place, userCommands, stepper);
     const { world, events, done } = next;
     if (world === place.world) return false;
-    onEvents?.(events, world, done);
+    onEvents?.(events, world, done, place.world);
     effects.onStep(events, place.world, place.done, world);
     for (const event of events) {
       if (isCheck(event)) lastCheck = event.step;
@@ -181,7 +184,7 @@ function annotationFailure({ tick, line, action }: Annotation, index: number, wo
   if (action.do !== 'expect') return null;
   const verdict = evaluateCondition({ ...world, now: tick }, action.condition);
   if (verdict.holds) return null;
-  const problem = { code: 'expect', condition: printCondition(action.condition), mismatch: verdict.mismatch } as const;
+  const problem = { code: 'expect', ...describeFailedCheck(world, action.condition, verdict.mismatch) } as const;
   return { place: `by hand ${index}`, line, problem, step: world.step, at: tick };
 }
 

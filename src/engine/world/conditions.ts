@@ -1,12 +1,10 @@
 // Evaluates a scenario's conditions in a world. A false condition comes with the reason.
 
 import type { GroupId, LogIndex, NodeId } from '../../model/base/ids.ts';
-import { at, toArray } from '../../model/base/list.ts';
+import { toArray } from '../../model/base/list.ts';
 import { committedAt } from '../../model/ghost.ts';
-import { isKvOp, machineData, type Op } from '../../model/kv/kv.ts';
-import type { OpResult } from '../../model/kv/kvState.ts';
-import type { Operation } from '../../model/kv/operation.ts';
-import { addsText, isConditional, KV_OP_TRAITS, setsKey } from '../../model/kv/opTraits.ts';
+import { machineData, type Op } from '../../model/kv/kv.ts';
+import { addsText, isConditional, setsKey } from '../../model/kv/opTraits.ts';
 import { unappliedChange } from '../../model/raft/applier.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
@@ -25,6 +23,7 @@ import { isNonMember } from '../process/server.ts';
 import { entryAt, lastIndex } from '../raft/log.ts';
 import { PAPER_RULES } from '../raft/rules.ts';
 import { disagreement, judgeAmounts } from './amountConditions.ts';
+import { judgeAnswer, NO_ANSWER } from './answers.ts';
 import { findWrongAppend } from './appends.ts';
 import { CONDITION_MET, type ConditionResult, conditionUnmet, judgeEach } from './conditionResult.ts';
 import { findHarm } from './harms.ts';
@@ -36,7 +35,6 @@ import { findLeaderNode, resolveSelection, resolveSelector, type SelectorScope }
 import { evaluateShardCondition } from './shards.ts';
 
 const NO_SERVER = conditionUnmet({ code: 'no-such-server-now' });
-const NO_ANSWER = conditionUnmet({ code: 'no-answer-yet' });
 
 export function evaluateCondition(world: World, condition: Condition): ConditionResult {
   const scope = selectorScopeOf(world);
@@ -106,7 +104,7 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     }
     case 'answer':
       return judgeEach(resolveSelector(scope, condition.clerk), NO_ANSWER, (clerk) =>
-        judgeAnswer(lastAnswered(world, clerk), condition.value),
+        judgeAnswer(world, clerk, condition.value),
       );
     case 'harm':
       return findHarm(world, condition.harm, condition.isStrict) ? CONDITION_MET : conditionUnmet({ code: 'no-harm' });
@@ -319,27 +317,4 @@ function judgeField(server: ServerNode, condition: Extract<Condition, { kind: 'f
   }
   const holds = comparisonHolds(own, condition.op, condition.value);
   return holds ? CONDITION_MET : conditionUnmet({ code: 'field-is', node, field: condition.field, value: own });
-}
-
-/** Returns a clerk's latest answered operation. */
-function lastAnswered({ operations }: World, clerk: NodeId): Operation | undefined {
-  for (let i = operations.size - 1; i >= 0; i--) {
-    const operation = at(operations, i);
-    if (operation?.clerk === clerk && operation?.result) return operation;
-  }
-  return undefined;
-}
-
-function judgeAnswer(operation: Operation | undefined, value: string | null): ConditionResult {
-  if (!operation?.result) return NO_ANSWER;
-  const answer = answerOf(operation.op, operation.result);
-  return answer === value ? CONDITION_MET : conditionUnmet({ code: 'answer-was', answer });
-}
-
-/** Returns what `answer c1 = …` compares: the value that was returned, or else whether the request has taken effect. */
-function answerOf(op: Op, { ok, value }: OpResult): string | null {
-  const traits = isKvOp(op) ? KV_OP_TRAITS[op.type] : null;
-  if (traits?.returnsValue && traits.condition === null) return value;
-  if (ok) return 'ok';
-  return traits?.condition === 'version' ? value : 'refused';
 }

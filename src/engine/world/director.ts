@@ -29,6 +29,7 @@ import {
 import type { ConditionResult } from './conditionResult.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { Transition, WorldDraft } from './draft.ts';
+import { describeFailedCheck } from './failedCheck.ts';
 import { evaluateAmount, selectorScopeOf } from './measure.ts';
 import { performInDraft } from './perform.ts';
 import { resolveSelection } from './selectors.ts';
@@ -100,12 +101,8 @@ export function runNextStatement(draft: WorldDraft): void {
     const { condition, within } = statement.action;
     blameElection(draft);
     const verdict = evaluateCondition(draft.world, condition);
-    fail(draft, statement.line, {
-      code: 'await',
-      condition: printCondition(condition),
-      within,
-      mismatch: verdict.holds ? null : verdict.mismatch,
-    });
+    const failed = describeFailedCheck(draft.world, condition, verdict.holds ? null : verdict.mismatch);
+    fail(draft, statement.line, { code: 'await', within, ...failed });
     giveUp(draft, statement.line);
   } else run(draft, statement);
 }
@@ -268,7 +265,7 @@ function check(draft: WorldDraft, line: number, condition: Condition): void {
   if (verdict.holds) recordCause(draft, { type: 'ExpectationHeld', line, text: printCondition(condition) });
   else {
     if (condition.kind === 'leader') blameElection(draft);
-    fail(draft, line, { code: 'expect', condition: printCondition(condition), mismatch: verdict.mismatch });
+    fail(draft, line, { code: 'expect', ...describeFailedCheck(draft.world, condition, verdict.mismatch) });
   }
 }
 
@@ -314,7 +311,7 @@ export function checkAlwaysConditions({ world, events }: Transition): Transition
   const failures = director.standing.flatMap(({ place, line, condition }, i) => {
     const verdict = verdicts[i] as ConditionResult;
     if (verdict.holds) return [];
-    const problem = { code: 'always', condition: printCondition(condition), mismatch: verdict.mismatch } as const;
+    const problem = { code: 'always', ...describeFailedCheck(world, condition, verdict.mismatch) } as const;
     return [{ place, line, problem, ...momentOf(rec) }];
   });
   setCauseToStep(rec);

@@ -5,7 +5,7 @@ import { type MemberChange, whyNotLead } from '../../model/raft/members.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { isCut, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { changeMembersAt, startTransferAt } from '../process/server.ts';
-import { lastIndex } from '../raft/log.ts';
+import { lastIndex, termAt } from '../raft/log.ts';
 import type { WorldDraft } from './draft.ts';
 import type { CommandOutcome } from './links.ts';
 import { replaceRemovals, startAddedServers } from './removals.ts';
@@ -52,14 +52,16 @@ export function changeMembership(draft: WorldDraft, command: MembershipCommand, 
   runProcess(draft, leader.id, (node, ctx) => {
     refusal.why = changeMembersAt(node as ServerNode, ctx, change);
   });
-  if (refusal.why !== null) return { ignored: withObstacle(draft.world, refusal.why) };
+  if (refusal.why !== null) return { ignored: withObstacle(draft.world, leader, refusal.why) };
   replaceRemovals(draft, ids, 'thenStop' in command ? ids.map((node) => ({ node, index })) : []);
   startAddedServers(draft, change.add);
   return { nodes: ids };
 }
 
-/** Adds to a refusal why a learner lags: it has crashed, is paused or is cut off. The leader itself can't know that. */
-function withObstacle(world: World, refusal: CommandRefusal): CommandRefusal {
+/** Adds to a refusal why waiting won't help: the leader has no entry to commit, or a learner can't catch up. */
+function withObstacle(world: World, { raft }: ServerNode, refusal: CommandRefusal): CommandRefusal {
+  if (refusal.code === 'must-commit-first' && termAt(raft.log, lastIndex(raft.log)) !== raft.currentTerm)
+    return { ...refusal, hasNoEntry: true };
   if (refusal.code !== 'not-caught-up') return refusal;
   const health = nodeOf(world, refusal.member)?.health;
   if (health === 'down') return { ...refusal, obstacle: 'crashed' };

@@ -80,7 +80,7 @@ export function evaluateShardQuantity(world: World, quantity: ShardQuantity): nu
 }
 
 /** Returns the shard controller's configurations, from its most up-to-date server. */
-function configsOf(world: World): readonly ShardConfig[] {
+export function configsOf(world: World): readonly ShardConfig[] {
   const { shards } = world.setup;
   const machine = shards > 0 ? survivingMachine(world, CONTROLLER_GROUP) : undefined;
   if (machine?.kind === 'kv') return [parseConfigOrInitial(machine.data[CONFIG_KEY] ?? null, shards)];

@@ -54,6 +54,8 @@ export interface Dot {
   readonly linesWithoutEffect: readonly number[];
   /** Absent if there is none. */
   readonly missedFaults?: readonly MissedFault[];
+  /** The lines with a vacuous check. Absent if there is none. */
+  readonly vacuousLines?: readonly number[];
 }
 
 /** One term of a dot's run. `at` is when its first candidate appeared. */

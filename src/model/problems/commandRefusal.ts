@@ -62,7 +62,8 @@ export type CommandRefusal = CodedUnion<{
   'other-group': AtNode & { other: NodeId };
   'not-a-learner': AtNode;
   'has-no-vote': AtNode;
-  'must-commit-first': AtNode;
+  /** `hasNoEntry`: its log has no entry of its term that it could commit. */
+  'must-commit-first': AtNode & { hasNoEntry?: true };
   'must-apply-earlier-terms': AtNode;
   'must-apply-change': AtNode;
   'must-complete-change': AtNode;

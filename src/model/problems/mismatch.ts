@@ -3,7 +3,7 @@ import type { CodedUnion, NoValues } from '../base/coded.ts';
 import type { GroupId, LogIndex, NodeId, ShardId, Term, Tick } from '../base/ids.ts';
 import type { Violation } from '../ghost.ts';
 import type { MissingInput } from '../jobs/mapreduce.ts';
-import type { KvOp } from '../kv/kv.ts';
+import type { ClientOp, KvOp } from '../kv/kv.ts';
 import type { MemberList } from '../scenario/command.ts';
 import type { ComparisonOperator } from '../scenario/scenario.ts';
 
@@ -56,6 +56,8 @@ export type ClientMismatch = CodedUnion<{
   'no-answer-yet': NoValues;
   /** `answer` is in the syntax of scenarios. */
   'answer-was': { answer: string | null };
+  /** `op` has no answer. Unless `isWaiting`, the client has given up or crashed. `last` is an earlier request's answer. */
+  'request-open': AtNode & { op: ClientOp; isWaiting: boolean; last: { op: ClientOp; answer: string | null } | null };
   linearizable: NoValues;
   'not-linearizable': { key: string; piece: readonly { readonly clerk: NodeId; readonly op: KvOp }[] };
   /** The linearizability check gave up after `budget` steps. */

@@ -1,14 +1,27 @@
 // Why a script statement or a user's rule failed.
 import type { CodedUnion, NoValues } from '../base/coded.ts';
-import type { Tick } from '../base/ids.ts';
+import type { GroupId, ShardId, Tick } from '../base/ids.ts';
 import type { RuleFailure } from '../raft/userRule.ts';
 import type { ConditionMismatch } from './mismatch.ts';
 
-/** `condition` is the condition's text in the scenario language. */
+/** What keeps a check from ever passing in this cluster. */
+export type SetupMistake = CodedUnion<{
+  'snapshots-off': NoValues;
+  /** The shard was given to `group`, which isn't one of the `groups` that have servers. */
+  'empty-group': { shard: ShardId; group: GroupId; groups: readonly GroupId[] };
+}>;
+
+export interface FailedCheck<Mismatch = ConditionMismatch> {
+  /** The condition's text in the scenario language. */
+  readonly condition: string;
+  readonly mismatch: Mismatch;
+  readonly mistake?: SetupMistake;
+}
+
 export type ScriptProblem = CodedUnion<{
-  expect: { condition: string; mismatch: ConditionMismatch };
-  always: { condition: string; mismatch: ConditionMismatch };
-  await: { condition: string; within: Tick; mismatch: ConditionMismatch | null };
+  expect: FailedCheck;
+  always: FailedCheck;
+  await: FailedCheck<ConditionMismatch | null> & { within: Tick };
   /** `within` is null if the `agree` has no `retry`. */
   agree: { within: Tick | null; mismatch: ConditionMismatch };
   /** The number of right choices (`right`) of a question isn't one. */

@@ -1,6 +1,6 @@
 // Walks a scenario's script to collect its actions, commands, conditions and selectors.
 import type { Command, Selector } from './command.ts';
-import type { Condition, Scenario, ScriptAction, Statement } from './scenario.ts';
+import type { Condition, Quantity, Scenario, ScriptAction, Statement } from './scenario.ts';
 
 /** Returns all statements, including nested ones, in the order of the text. */
 function allStatements(script: readonly Statement[]): Statement[] {
@@ -46,6 +46,12 @@ export function actionConditions(action: ScriptAction): readonly Condition[] {
   if (action.do === 'goal') return action.reach;
   if (action.do === 'question') return action.choices.flatMap(({ condition }) => condition ?? []);
   return 'condition' in action ? [action.condition] : [];
+}
+
+/** Returns the quantities that a condition compares, also below a `not`. */
+export function conditionQuantities(condition: Condition): Quantity[] {
+  if (condition.kind === 'not') return conditionQuantities(condition.condition);
+  return condition.kind === 'amounts' ? [...condition.left, ...condition.right].map(({ quantity }) => quantity) : [];
 }
 
 /** Returns all selectors of a command, including nested ones: `any 2 followers` has two. */

@@ -16,14 +16,14 @@ import type {
   ServerLag,
 } from '../../wire/lines.ts';
 import type { LinesReply } from '../../wire/protocol.ts';
-import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
-import { conditionMismatchText } from '../../wording/problems/mismatch.ts';
-import { scriptProblemText } from '../../wording/problems/scriptProblem.ts';
+import { foundInsteadText, scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
-import { missText, neededRepairText } from '../../wording/scenario/fateText.ts';
+import { missText } from '../../wording/scenario/fateText.ts';
+import { noEffectText } from '../../wording/scenario/noEffectText.ts';
+import { vacuityText, vacuousLineText } from '../../wording/scenario/vacuityText.ts';
 import { waitedText } from '../../wording/story/obstacleText.ts';
-import { andList, count, plural, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
+import { andList, count, plural, secondsText, sentences } from '../../wording/text/richText.ts';
 import type { FinishedCheck, ScriptCheck } from './checker.ts';
 import { breachText, hitsText } from './effectText.ts';
 import { fateMoment, hasFailed } from './visits.ts';
@@ -72,7 +72,7 @@ const MAX_NAMES = 4;
 export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: number | null = null): LineMark[] {
   const { lines, visits } = check.run;
   const written = check.text.split('\n');
-  const mark = ({ line, visit: telling, rounds: counted, hits, miss }: LineResult): LineMark => {
+  const mark = ({ line, visit: telling, rounds: counted, hits, miss, vacuous }: LineResult): LineMark => {
     if (!telling) return { line, tone: 'plain', text: t`not reached`, isPending: true };
     if (line === waiting) return { line, tone: 'plain', text: t`waiting here`, isPending: true };
     const isShown = shown?.line === line && visits.includes(shown);
@@ -80,7 +80,8 @@ export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: numb
     const at = hits && !isShown && outcome.kind === 'done' ? fateMoment(hits).at : doneAt;
     const isAlways = 'problem' in telling.outcome && telling.outcome.problem.code === 'always';
     const rounds = isAlways ? '' : isShown ? (round ? `${round.nth}/${round.all}` : '') : roundsText(counted);
-    const tone = miss && outcome.kind === 'done' ? 'warning' : TONES[outcome.kind];
+    const isWarned = (miss && outcome.kind === 'done') || (vacuous && outcome.kind === 'passed');
+    const tone = isWarned ? 'warning' : TONES[outcome.kind];
     const what = !isShown && counted?.isVaried ? '' : outcomeText(outcome, written[line - 1] ?? '');
     const parts = [TONE_SIGNS[tone], what, rounds, secondsText(at)];
     return { line, tone, text: parts.filter((part) => part !== '').join(' ') };
@@ -118,14 +119,20 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   if (check.kind !== 'ran') return [];
   const firstSilenced = check.run.lines.find(({ visit }) => visit?.outcome.kind === 'silenced')?.line;
   return check.run.lines.flatMap((result): LineNote[] => {
-    const { line, visit, late, hits, miss, breach } = result;
+    const { line, visit, late, hits, miss, breach, vacuous } = result;
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
     // The text of the hits counts the tries that found no message.
     const isCounted = hits && visit?.outcome.kind === 'ignored' && !visit.outcome.refusal && !visit.outcome.needed;
     const reason = visit && !isCounted && reasonText(check, visit);
-    const text = sentences(reason, hitsText(result), late && lateText(late), breach && breachText(breach));
-    const tone = visit && reason ? TONES[visit.outcome.kind] : miss || isCounted ? 'warning' : 'plain';
+    const text = sentences(
+      reason,
+      vacuous && vacuityText(vacuous),
+      hitsText(result),
+      late && lateText(late),
+      breach && breachText(breach),
+    );
+    const tone = visit && reason ? TONES[visit.outcome.kind] : miss || vacuous || isCounted ? 'warning' : 'plain';
     // A guarantee that the script expects to break is no failure.
     const isFault = breach !== undefined && breach.at === check.run.trial.fault?.at;
     return text === '' ? [] : [{ line, tone: isFault ? 'failed' : tone, text }];
@@ -144,7 +151,7 @@ export function lateText({ total, first: { type, from, to, at } }: LateMessages)
 /** Says why a line failed or had no effect. */
 export function reasonText({ scenario, run }: FinishedCheck, { line, step, outcome }: LineVisit): string | null {
   const isByHand = scenario.annotations?.some((one) => one.line === line) ?? false;
-  if (outcome.kind === 'ignored') return ignoredText(outcome);
+  if (outcome.kind === 'ignored') return noEffectText(outcome.refusal, outcome.needed);
   if (!('problem' in outcome)) return null;
   const advice = run.lines.find((one) => one.line === line && one.visit?.step === step)?.advice;
   return sentences(
@@ -153,13 +160,6 @@ export function reasonText({ scenario, run }: FinishedCheck, { line, step, outco
     outcome.lag !== undefined && lagText(outcome.lag),
     advice !== undefined && adviceText(advice, isByHand),
   );
-}
-
-function ignoredText({ refusal, needed }: Extract<LineOutcome, { kind: 'ignored' }>): string {
-  if (needed) return neededRepairText(needed);
-  if (refusal === null) return t`No such message is in flight, and none is sent until the run ends.`;
-  if (refusal.code === 'nobody') return t`Nothing matches its selector at this moment.`;
-  return withFullStop(commandRefusalText(refusal));
 }
 
 function lagText({ applied, committed, lost }: ServerLag): string {
@@ -197,7 +197,7 @@ function adviceText(advice: LineAdvice, isByHand: boolean): string {
 /** The condition stands right above, so the note only says what is true instead. */
 function actualText(problem: ScriptProblem): string {
   const isCheck = problem.code === 'expect' || problem.code === 'always';
-  return isCheck ? conditionMismatchText(problem.mismatch) : scriptProblemText(problem);
+  return isCheck ? foundInsteadText(problem) : scriptProblemText(problem);
 }
 
 /** `check` is null until the text that is shown has one. */
@@ -219,19 +219,22 @@ export function verdictOf(check: ScriptCheck | null): Verdict {
     case 'refused':
       return { tone: 'warning', text: check.reason };
     case 'ran':
-      return withIdleLines(check.run.trial.ok ? passedVerdict(check.run) : failedVerdict(check.run), check.run);
+      return withWarnings(check.run.trial.ok ? passedVerdict(check.run) : failedVerdict(check.run), check.run);
   }
 }
 
-/** Checks that pass prove little if a fault has missed, so the verdict then warns, and leads to the first such line. */
-function withIdleLines(verdict: Verdict, { lines }: LinesReply): Verdict {
-  const first = lines.find(({ hadNoEffect, miss }) => hadNoEffect || miss);
+/** A pass proves little if a fault has missed or a check is vacuous. The verdict then warns, and leads to that line. */
+function withWarnings(verdict: Verdict, { lines }: LinesReply): Verdict {
+  const first = lines.find(({ hadNoEffect, miss, vacuous }) => hadNoEffect || miss || vacuous);
   if (!first) return verdict;
   const total = lines.filter(({ hadNoEffect }) => hadNoEffect).length;
   const idle = total > 0 ? [plural(total, t`1 line had no effect`, t`${total} lines had no effect`)] : [];
   // The verdict has room for one such remark. The other lines have their notes.
-  const missed = lines.flatMap(({ line, miss }) => (miss ? missText(miss, line) : [])).slice(0, 1);
-  const text = [verdict.text, ...idle, ...missed].join(' · ');
+  const remarks = lines
+    .filter(({ miss, vacuous }) => miss || vacuous)
+    .slice(0, 1)
+    .map(({ line, miss }) => (miss ? missText(miss, line) : vacuousLineText(line)));
+  const text = [verdict.text, ...idle, ...remarks].join(' · ');
   return verdict.tone === 'failed' ? { ...verdict, text } : { tone: 'warning', line: first.line, text };
 }
 

@@ -1,6 +1,8 @@
 // What a screen reader hears of a line that has run. The margin's marks won't do, because ✓ and ✗ may have no sound.
+
 import { t } from '../../translations/translate.ts';
 import type { LineVisit } from '../../wire/lines.ts';
+import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { joinWithCommas, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
 import type { FinishedCheck } from './checker.ts';
 import { breachText, hitsText } from './effectText.ts';
@@ -9,7 +11,7 @@ import { lateText, reasonText } from './marks.ts';
 export function visitText(check: FinishedCheck, visit: LineVisit): string {
   const { line, round } = visit;
   const result = check.run.lines.find((one) => one.line === line);
-  const { late, breach } = result ?? {};
+  const { late, breach, vacuous } = result ?? {};
   const written = check.text.split('\n')[line - 1]?.trim() ?? '';
   return sentences(
     withFullStop(joinWithCommas(t`Line ${line}`, written)),
@@ -18,6 +20,7 @@ export function visitText(check: FinishedCheck, visit: LineVisit): string {
     valueText(visit, written),
     reasonText(check, visit),
     result && (round?.nth ?? 1) === 1 && hitsText(result),
+    vacuous && round?.nth === round?.all && vacuityText(vacuous),
     late && lateText(late),
     breach && breachText(breach),
   );

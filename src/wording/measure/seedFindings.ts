@@ -1,11 +1,13 @@
 // Sums up what went wrong in the runs of a script with many seeds, for the page and the CLI alike.
+
 import type { Dot, Miss, RunFault } from '../../model/measure/measurement.ts';
 import { t } from '../../translations/translate.ts';
 import { invariantName } from '../rules/invariants.ts';
 import { missText } from '../scenario/fateText.ts';
+import { vacuousLineText } from '../scenario/vacuityText.ts';
 import { plural } from '../text/richText.ts';
 
-export type SeedRun = Pick<Dot, 'seed' | 'faults' | 'linesWithoutEffect' | 'missedFaults'>;
+export type SeedRun = Pick<Dot, 'seed' | 'faults' | 'linesWithoutEffect' | 'missedFaults' | 'vacuousLines'>;
 
 /** What several runs have in common. */
 export interface SeedFinding {
@@ -25,13 +27,16 @@ export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number):
   const failed = new Map<number, Tally>();
   const idle = new Map<number, Tally>();
   const missed = new Map<`${number} ${Miss}`, Tally>();
-  for (const { seed, faults = [], linesWithoutEffect, missedFaults = [] } of runs.toSorted((a, b) => a.seed - b.seed)) {
+  const vacuous = new Map<number, Tally>();
+  for (const run of runs.toSorted((a, b) => a.seed - b.seed)) {
+    const { seed, faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [] } = run;
     for (const fault of faults) {
       if ('invariant' in fault) add(broken, fault.invariant, seed, fault.moment);
       else add(failed, lineNow(fault.line), seed, fault.moment ?? lineNow(fault.line));
     }
     for (const line of linesWithoutEffect.map((one) => lineNow(one))) add(idle, line, seed, line);
     for (const { line, miss } of missedFaults) add(missed, `${lineNow(line)} ${miss}`, seed, lineNow(line));
+    for (const line of vacuousLines) add(vacuous, lineNow(line), seed, lineNow(line));
   }
   const byLine = (tallies: Map<number, Tally>): [number, Tally][] => [...tallies].sort(([a], [b]) => a - b);
   const first = firstBroken(runs);
@@ -48,6 +53,7 @@ export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number):
       const [line, miss] = key.split(' ');
       return finding(tally, missedText(tally.seeds.size, missText(miss as Miss, Number(line))));
     }),
+    ...byLine(vacuous).map(([line, tally]) => finding(tally, missedText(tally.seeds.size, vacuousLineText(line)))),
   ];
 }
 

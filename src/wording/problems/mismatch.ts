@@ -11,7 +11,7 @@ import { violationText } from '../breaches/violation.ts';
 import { missingInputText } from '../jobs/missingInput.ts';
 import { timesText } from '../jobs/timesText.ts';
 import { keyOrValueText, opText, truncate } from '../text/op.ts';
-import { andList, plural } from '../text/richText.ts';
+import { andList, plural, sentences } from '../text/richText.ts';
 import { formatterByCode, type TextsByCode } from '../text/textsByCode.ts';
 
 const CLUSTER: TextsByCode<ClusterMismatch> = {
@@ -99,10 +99,19 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
     invariants.length === 0 ? t`No guarantee was broken.` : t`Only ${andList(invariants)} was broken.`,
 };
 
+const answerText = (answer: string | null): string => (answer === null ? 'none' : keyOrValueText(answer));
+
 const CLIENTS: TextsByCode<ClientMismatch> = {
   'still-waiting': ({ node }) => t`${node} is still waiting for an answer.`,
   'no-answer-yet': () => t`It hasn’t got an answer yet.`,
-  'answer-was': ({ answer }) => t`The answer was ${answer === null ? 'none' : keyOrValueText(answer)}.`,
+  'answer-was': ({ answer }) => t`The answer was ${answerText(answer)}.`,
+  'request-open': ({ node, op, isWaiting, last }) =>
+    sentences(
+      isWaiting
+        ? t`${node} is still waiting for the answer to “${opText(op)}”.`
+        : t`${node} got no answer to “${opText(op)}”.`,
+      last && t`Its last answer, ${answerText(last.answer)}, was to an earlier request, “${opText(last.op)}”.`,
+    ),
   linearizable: () => t`One order of the requests explains all answers.`,
   'not-linearizable': ({ key, piece }) =>
     t`No order of these requests for ${key} explains the answers: ${piece.map(({ clerk, op }) => `${clerk} ${opText(op)}`).join(', ')}.`,

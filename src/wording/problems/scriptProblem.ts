@@ -1,5 +1,6 @@
 // The page's messages for a line of a scenario's script that failed.
-import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
+import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
+import type { FailedCheck, ScriptProblem, SetupMistake } from '../../model/problems/scriptProblem.ts';
 import { scenarioText } from '../../translations/scenarioText.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../text/richText.ts';
@@ -7,16 +8,23 @@ import { formatterByCode } from '../text/textsByCode.ts';
 import { conditionMismatchText } from './mismatch.ts';
 import { ruleFaultText } from './ruleFault.ts';
 
+export const setupMistakeText = formatterByCode<SetupMistake>({
+  'snapshots-off': () => t`Snapshots are off. Switch them on with a setup line such as “snapshot-every 10”.`,
+  'empty-group': ({ shard, group, groups }) =>
+    t`Shard ${shard} was given to group ${group}, which has no servers. Use a group that has some: ${groups.join(', ')}.`,
+});
+
+/** Says what a failed check has found instead, and why. */
+export function foundInsteadText({ mismatch, mistake }: FailedCheck<ConditionMismatch | null>): string {
+  return sentences(mismatch && conditionMismatchText(mismatch), mistake && setupMistakeText(mistake));
+}
+
 export const scriptProblemText = formatterByCode<ScriptProblem>({
-  expect: ({ condition, mismatch }) =>
-    sentences(t`Expected “${condition}”, but it isn’t true.`, conditionMismatchText(mismatch)),
-  always: ({ condition, mismatch }) =>
-    sentences(t`Expected “${condition}” at all times, but it isn’t true now.`, conditionMismatchText(mismatch)),
-  await: ({ condition, within, mismatch }) =>
-    sentences(
-      t`Waited ${within} ms for “${condition}”, but it didn’t happen.`,
-      mismatch && conditionMismatchText(mismatch),
-    ),
+  expect: (check) => sentences(t`Expected “${check.condition}”, but it isn’t true.`, foundInsteadText(check)),
+  always: (check) =>
+    sentences(t`Expected “${check.condition}” at all times, but it isn’t true now.`, foundInsteadText(check)),
+  await: (check) =>
+    sentences(t`Waited ${check.within} ms for “${check.condition}”, but it didn’t happen.`, foundInsteadText(check)),
   agree: ({ within, mismatch }) =>
     sentences(
       within === null ? t`The servers didn’t agree.` : t`The servers didn’t agree within ${within} ms.`,

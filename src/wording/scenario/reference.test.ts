@@ -13,9 +13,11 @@ it.each(['en', 'zh-Hans'] as const)(
     const texts = [
       ['raft 1', ...essentials.flatMap(({ lines }) => lines)].join('\n'),
       setup?.join('\n'),
-      ...[...(script ?? []), ...(commands ?? [])].map((line) => `raft 1\nspares 2\n${line}`),
+      ...[...(script ?? []), ...(commands ?? [])].map(
+        (line) => `raft 1\n${/ (join|leave) /.test(line) ? 'shards 10' : 'spares 2'}\n${line}`,
+      ),
       ...(conditions ?? []).map((line) => `raft 1\nshards 10\nawait ${line}`),
-      ...(selectors ?? []).map((line) => `raft 1\npause ${line}`),
+      ...(selectors ?? []).map((line) => `raft 1\nshards ${line.includes(' of ') ? 10 : 0}\npause ${line}`),
     ];
     for (const text of texts) expect([text, parse(text ?? '')]).toEqual([text, expect.objectContaining({ ok: true })]);
   },

@@ -148,10 +148,20 @@ export const essentialReference = (): readonly ReferenceSection[] => [
   },
 ];
 
+/** Explains the two options whose 0 says nothing about their unit. */
+function withUnit(option: string): string {
+  if (option.startsWith('snapshot ')) return t`${option}  # bytes of log; 0 is never`;
+  return option.startsWith('snapshot-every ') ? t`${option}  # entries; 0 is never` : option;
+}
+
 export const scenarioReference = perLanguage((): readonly ReferenceSection[] => [
   {
     title: t`Commands [as part of the scenario language]`,
-    lines: COMMAND_WORDS.map((word) => commandExamples()[word]),
+    lines: [
+      ...COMMAND_WORDS.map((word) => commandExamples()[word]),
+      t`call c1 join 100  # with shards: groups start at 100`,
+      verbatim`call c1 leave 100`,
+    ],
   },
   {
     title: t`Waiting, checking and repeating`,
@@ -161,13 +171,23 @@ export const scenarioReference = perLanguage((): readonly ReferenceSection[] => 
     title: t`Conditions, after await, expect, always or if`,
     lines: [...CONDITION_EXAMPLES, ...SHARD_CONDITION_EXAMPLES, ...JOB_CONDITION_EXAMPLES],
   },
-  { title: t`Who a command is for`, lines: ['n3', 'c1', 'any follower', 'any 2 followers', ...SELECTOR_WORDS] },
+  {
+    title: t`Who a command is for`,
+    lines: [
+      'n3',
+      'c1',
+      'any follower',
+      'any 2 followers',
+      ...SELECTOR_WORDS,
+      t`leader of 100  # of this group, with shards`,
+    ],
+  },
   {
     title: t`Setup, with default values`,
     lines: [
       'raft 1',
       t`title My scenario`,
-      ...printAllOptions(DEFAULT_SETUP),
+      ...printAllOptions(DEFAULT_SETUP).map(withUnit),
       'bug no-dedup on n3',
       'job wordcount',
       verbatim`vary none | bug vote-twice`,

@@ -1,0 +1,147 @@
+// The rules that call a passed check vacuous. A false alarm costs more than a miss, so each rule is narrow.
+import type { NodeId, StepIndex } from '../../model/base/ids.ts';
+import { toArray } from '../../model/base/list.ts';
+import type { EventOf } from '../../model/event.ts';
+import { type ClientOp, isKvOp } from '../../model/kv/kv.ts';
+import { addsText } from '../../model/kv/opTraits.ts';
+import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';
+import { leadersOf, reachesMajority } from '../../model/raft/group.ts';
+import type { CommandType, Selector, SelectorList } from '../../model/scenario/command.ts';
+import { groupIds } from '../../model/scenario/processes.ts';
+import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
+import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
+import { allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
+import { type ClerkNode, clerksOf, type World } from '../../model/world.ts';
+import { currentRequest, lastAnswered } from '../world/answers.ts';
+import { evaluateCondition, runningLeader } from '../world/conditions.ts';
+import { selectorScopeOf } from '../world/measure.ts';
+import { resolveSelection, resolveSelector } from '../world/selectors.ts';
+
+/** What the rules need to know of each client's past. */
+export interface Calls {
+  /** The step of its latest `call` line. */
+  readonly lineSteps: ReadonlyMap<NodeId, StepIndex>;
+  /** The world in which it began its latest request. */
+  readonly startWorlds: ReadonlyMap<NodeId, World>;
+}
+
+/** Applies the rules that need only the moment at which a check has passed. */
+export function judgePassedCheck(condition: Condition, world: World, calls: Calls): Vacuity | null {
+  switch (condition.kind) {
+    case 'answer':
+      return findEarlierAnswer(world, condition.clerk, calls);
+    case 'settled':
+      return findChangeNotBegun(world, calls);
+    case 'leader':
+      return condition.nodes ? null : findLeaderWithoutMajority(world);
+    case 'not':
+      return condition.condition.kind === 'leader' ? findRemainingLeader(world, condition.condition.nodes ?? []) : null;
+    case 'linearizable':
+      return findEmptyHistory(world, isKvOp);
+    case 'appends once':
+      return findEmptyHistory(world, addsText);
+    default:
+      return null;
+  }
+}
+
+/** The judged answer came before the client's latest `call` line, and the client still waits. */
+function findEarlierAnswer(world: World, selector: Selector, { lineSteps }: Calls): Vacuity | null {
+  const ids = resolveSelector(selectorScopeOf(world), selector);
+  for (const clerk of clerksOf(world).filter(({ id }) => ids.includes(id))) {
+    const judged = lastAnswered(world, clerk.id);
+    const open = clerk.queue.at(-1)?.op ?? currentRequest(world, clerk);
+    if (open && judged?.returnedStep && judged.returnedStep < (lineSteps.get(clerk.id) ?? 0))
+      return { code: 'earlier-answer', judged: judged.op, open };
+  }
+  return null;
+}
+
+const movesShards = ({ type }: ClientOp): boolean => type === 'join' || type === 'leave' || type === 'move';
+
+/** A change is queued, or has made no configuration yet. Its answer doesn't matter, as it may come after the moves. */
+function findChangeNotBegun(world: World, { startWorlds }: Calls): Vacuity | null {
+  const { num } = newestShardConfig(world);
+  for (const clerk of clerksOf(world)) {
+    const hasBegun = newestShardConfig(startWorlds.get(clerk.id) ?? world).num < num;
+    const open = openRequests(world, clerk)
+      .slice(hasBegun ? 1 : 0)
+      .find(movesShards);
+    if (open) return { code: 'change-not-begun', open };
+  }
+  return null;
+}
+
+/** Returns a client's current request, and then its queued ones. */
+function openRequests(world: World, clerk: ClerkNode): ClientOp[] {
+  const current = currentRequest(world, clerk);
+  return current ? [current, ...clerk.queue.map(({ op }) => op)] : [];
+}
+
+function findLeaderWithoutMajority(world: World): Vacuity | null {
+  const leaders = groupIds(world.processes).map((group) => runningLeader(world, group));
+  const leader = leaders.find((server) => server && !reachesMajority(world, server));
+  if (!leader) return null;
+  const group = world.setup.shards > 0 ? leader.group : null;
+  return { code: 'leader-without-majority', ...nameLeader(world, leader.id), group };
+}
+
+/** One of the servers that are said not to lead is running, and hasn't stepped down. */
+function findRemainingLeader(world: World, servers: SelectorList): Vacuity | null {
+  const ids = resolveSelection(selectorScopeOf(world), servers);
+  const leader = leadersOf(world).find(({ id, health }) => health === 'up' && ids.includes(id));
+  return leader ? { code: 'still-leader', ...nameLeader(world, leader.id) } : null;
+}
+
+/** Finds a variable for the advice, because the leader's id changes with the seed. */
+function nameLeader({ director, script }: World, node: NodeId): JudgedLeader {
+  const held = Object.entries(director.names).findLast(([, value]) => String(value) === node);
+  if (held) return { node, name: held[0], isNamed: true };
+  const taken = new Set(allActions(script).map((action) => action.do === 'let' && action.name));
+  let name = 'old';
+  for (let i = 2; taken.has(name); i++) name = `old${i}`;
+  return { node, name, isNamed: false };
+}
+
+/** None of the requests that the check judges has an answer. */
+function findEmptyHistory(world: World, isJudged: (op: ClientOp) => boolean): Vacuity | null {
+  if (toArray(world.operations).some(({ op, result }) => result && isJudged(op))) return null;
+  const clerks = clerksOf(world).filter(({ health }) => health !== 'down');
+  const waiting = clerks.find((clerk) => openRequests(world, clerk).some(isJudged));
+  const client = (waiting ?? clerks[0])?.id;
+  return client === undefined ? null : { code: 'no-answers', client, isWaiting: waiting !== undefined };
+}
+
+/** The time from a command of the script to the next command, or to the end of the run. */
+export interface Aftermath {
+  readonly command: EventOf<'CommandPerformed'>;
+  /** The world before the first command of that millisecond. */
+  readonly before: World;
+  /** The world of the run's last check, which lies within this time. */
+  readonly lastChecked: World;
+  readonly end: World;
+}
+
+/** These change in an idle cluster too, so a change says nothing about a command. */
+const DRIFTING: readonly Quantity['kind'][] = ['now', 'messages', 'requests', 'bytes', 'sent', 'received', 'in-flight'];
+
+/** These commands set a server's state at once, so that is the moment for the conditions on it. */
+const SETTING_STATE: readonly CommandType[] = ['restart', 'timeout'];
+const ON_SERVER_STATE: readonly Condition['kind'][] = ['field', 'value', 'view', 'amounts'];
+
+/**
+ * Judges a check that has passed in `world`, in the millisecond of a command. It came too early if it says that
+ * something is absent or unchanged, and that stops being true when no check looks any more.
+ */
+export function judgeEarlyCheck(condition: Condition, world: World, aftermath: Aftermath): Vacuity | null {
+  const { command, before, lastChecked, end } = aftermath;
+  if (needsWholeHistory(condition) || conditionQuantities(condition).some(({ kind }) => DRIFTING.includes(kind)))
+    return null;
+  if (SETTING_STATE.includes(command.command.type) && ON_SERVER_STATE.includes(withoutNot(condition).kind)) return null;
+  // The variables keep the values that the check saw.
+  const holdsIn = (other: World): boolean => evaluateCondition({ ...other, director: world.director }, condition).holds;
+  const isNegative = condition.kind === 'not' || condition.kind === 'no leader';
+  return (isNegative || holdsIn(before)) && holdsIn(lastChecked) && !holdsIn(end)
+    ? { code: 'too-early', commandLine: command.line, at: world.now, falseAt: end.now }
+    : null;
+}

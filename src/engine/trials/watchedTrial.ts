@@ -1,0 +1,21 @@
+// Runs a trial, and finds its vacuous checks. It's apart from `trial.ts`, so that a first visit doesn't load the rules.
+import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
+import { watchVacuousChecks } from '../lines/vacuousChecks.ts';
+import { runTrial, type TrialOptions, type TrialResult } from './trial.ts';
+
+export interface WatchedTrial extends TrialResult {
+  readonly vacuousChecks: readonly VacuousCheck[];
+}
+
+export function runWatchedTrial(scenario: Scenario, options: TrialOptions): WatchedTrial {
+  const vacuity = watchVacuousChecks();
+  const trial = runTrial(scenario, {
+    ...options,
+    onEvents(events, world, done, before) {
+      options.onEvents?.(events, world, done, before);
+      vacuity.onStep(events, before, world);
+    },
+  });
+  return { vacuousChecks: vacuity.results(trial), ...trial };
+}

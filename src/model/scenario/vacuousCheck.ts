@@ -1,0 +1,33 @@
+// A vacuous check is an `await` or `expect` that passed, but judged something other than what its author would think.
+import type { CodedUnion } from '../base/coded.ts';
+import type { GroupId, NodeId, Tick } from '../base/ids.ts';
+import type { ClientOp } from '../kv/kv.ts';
+import type { ScriptAction } from './scenario.ts';
+
+export type CheckAction = Extract<ScriptAction, { readonly do: 'await' | 'expect' }>;
+
+/** A server in the role of leader. `name` is a variable that holds just this server, if `isNamed`, or else a free one. */
+export interface JudgedLeader {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly isNamed: boolean;
+}
+
+/** What a vacuous check has judged. `--json` gives the codes. */
+export type Vacuity = CodedUnion<{
+  /** It ran at `at`, in the millisecond of the command on `commandLine`. */
+  'too-early': { commandLine: number; at: Tick; falseAt: Tick };
+  'earlier-answer': { judged: ClientOp; open: ClientOp };
+  'change-not-begun': { open: ClientOp };
+  /** `group` is null without shards. */
+  'leader-without-majority': JudgedLeader & { group: GroupId | null };
+  'still-leader': JudgedLeader;
+  /** `isWaiting`: the client has a request whose answer would count. */
+  'no-answers': { client: NodeId; isWaiting: boolean };
+}>;
+
+export interface VacuousCheck {
+  readonly line: number;
+  readonly action: CheckAction;
+  readonly vacuity: Vacuity;
+}

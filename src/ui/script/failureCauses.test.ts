@@ -1,0 +1,65 @@
+// A failed check and a line without effect name their cause, in the editor and in the CLI.
+import { expect, it } from 'vitest';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { warningLines } from '../../cli/scenarios/scenarioReport.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
+import { checked, LED, noteOf } from './checked.fixture.ts';
+import { verdictOf } from './marks.ts';
+
+const WRITTEN = `${LED} / call c1 put x 1 / await answered`;
+const READING = `${WRITTEN} / crash followers / call c1 get x`;
+const SHARDS = 'raft 1 / shards 2 groups 2 nodes 1 controllers 1';
+const NO_SERVERS = 'was given to group 1, which has no servers. Use a group that has some: 100, 101';
+
+/** Returns what the editor and the CLI say about the failure of the last line. */
+function messagesOf(lines: string) {
+  const check = checked(lines);
+  return [noteOf(check, lines.split(' / ').length), scriptProblemLine(check.run.trial.failures.at(-1)!.problem)];
+}
+
+it.each([
+  [
+    `${READING} / await answer c1 = 1`,
+    'still waiting for the answer to “get x”. Its last answer, ok, was to an earlier',
+  ],
+  [`${READING} / give-up c1 / expect answer c1 = 1`, 'c1 got no answer to “get x”'],
+  [`${LED} / call c1 get x / expect answer c1 = none`, 'c1 is still waiting for the answer to “get x”'],
+  [`${WRITTEN} / expect answer c1 = 1`, 'answer was ok'],
+  [`${WRITTEN} / expect leader.snapshotIndex > 0`, 'Snapshots are off'],
+  [`${WRITTEN} / await snapshots >= 1`, 'Snapshots are off'],
+  [`${WRITTEN} / by hand / @900 expect not n1.snapshotIndex = 0`, 'Snapshots are off'],
+  [`${SHARDS} / call c1 join 1 / call c1 put a 1 / await answered`, NO_SERVERS],
+  [`${SHARDS} / call c1 join 1 / call c1 join 100 / call c1 leave 1 / call c1 get a / await answered`, NO_SERVERS],
+  [`${SHARDS} / call c1 join 100 / call c1 join 1 / await answered / await settled`, NO_SERVERS],
+])('%s fails with “%s”', (lines, words) => {
+  for (const message of messagesOf(lines)) expect(message).toContain(words);
+});
+
+it.each([
+  `${WRITTEN} / snapshot n1 / expect n2.snapshotIndex > 0`,
+  'raft 1 / snapshot-every 50 / await leader / expect leader.snapshotIndex > 0',
+  'raft 1 / expect leader.snapshotIndex = 0',
+  `${SHARDS} / call c1 join 100 / call c1 move 0 to 1 / await answered / crash n1 / call c1 get a / await answered`,
+  `${SHARDS} / call c1 join 1 / call c1 leave 1 / call c1 join 100 / call c1 put a 1 / await answered / expect value a=2 on n1`,
+])('%s doesn’t blame the setup', (lines) => {
+  for (const message of messagesOf(lines)) expect(message).not.toMatch(/are off|no servers/);
+});
+
+it.each([
+  ['seed 1', 'await leader'],
+  ['noop off', 'await leader'],
+  ['seed 1', 'await applied 1 on 3; add n5'],
+  ['seed 1', 'await applied 1 on 3; add n5, n6'],
+  ['profile etcd', 'await applied 1 on 3; add n5'],
+])('with %s, the advice lets “add” work after “%s”', (option, start) => {
+  const script = (last: string) => checked(`raft 1 / nodes 3 spares 3 ${option} / ${start} / ${last}`);
+  const advice = /Put “(.*)” before/.exec(noteOf(script('add n4'), 4)!)![1];
+  expect(verdictOf(script(`${advice}; add n4; await n4.role = voter`)).tone).toBe('passed');
+});
+
+it('the CLI gives the editor’s reason for every line without effect', () => {
+  const check = checked(`${LED} / resume n2 / restart down / drop next PreVote n1 > n2 / by hand / @900 wipe n3`);
+  expect(warningLines(runHeadless(check.scenario, { until: null }), false)).toEqual(
+    [5, 6, 7, 9].map((line) => `  warning: line ${line}: ${noteOf(check, line)}`),
+  );
+});

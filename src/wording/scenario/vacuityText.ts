@@ -1,0 +1,79 @@
+// Says what a vacuous check has judged, and what to write instead. For the editor and the CLI alike.
+import type { CheckAction, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
+import { DEFAULT_AWAIT_MS } from '../../scenario/bounds.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
+import { t, verbatim } from '../../translations/translate.ts';
+import { opText } from '../text/op.ts';
+import { secondsText, sentences } from '../text/richText.ts';
+
+export function vacuityText({ action, vacuity }: VacuousCheck): string {
+  switch (vacuity.code) {
+    case 'too-early': {
+      const { commandLine: line, at, falseAt } = vacuity;
+      const time = secondsText(falseAt);
+      const seconds = Math.max(1, Math.ceil((falseAt - at) / 1000));
+      return sentences(
+        t`This is checked before the cluster can react to line ${line}. By ${time} s, it’s false.`,
+        insteadText(verbatim`wait ${seconds}s; expect ${printCondition(action.condition)}`),
+      );
+    }
+    case 'earlier-answer': {
+      const judged = opText(vacuity.judged);
+      const open = opText(vacuity.open);
+      return sentences(
+        t`This judges the answer to an earlier request, “${judged}”. The latest, “${open}”, has no answer yet.`,
+        beforeText(awaitAnswered(vacuity.open.clientId)),
+      );
+    }
+    case 'change-not-begun': {
+      const open = opText(vacuity.open);
+      return sentences(
+        t`This judges the shards before “${open}”, which has no answer yet.`,
+        beforeText(awaitAnswered(vacuity.open.clientId)),
+      );
+    }
+    case 'leader-without-majority': {
+      const { node, name, isNamed, group } = vacuity;
+      const leader = group === null ? 'leader' : verbatim`leader of ${group}`;
+      const wait = verbatim`await leader != $${name}${printLimit(action)}`;
+      const lines = isNamed ? wait : verbatim`let ${name} = ${leader}; ${wait}`;
+      return sentences(
+        t`This accepts ${node} as the leader, although it can’t exchange messages with a majority.`,
+        t`To wait for another leader, write “${lines}” instead.`,
+        t`If you mean this one, name it after “leader”.`,
+      );
+    }
+    case 'still-leader': {
+      const { node, name, isNamed } = vacuity;
+      const server = isNamed ? `$${name}` : node;
+      const line = verbatim`${action.do} ${server}.role != leader${printLimit(action)}`;
+      return sentences(
+        t`This passes although ${node} hasn’t stepped down. To check that it does, write “${line}” instead.`,
+        t`To check that another server leads, use “leader != ${server}”.`,
+      );
+    }
+    case 'no-answers': {
+      const { client, isWaiting } = vacuity;
+      const isOfAppends = action.condition.kind === 'appends once';
+      const call = isOfAppends ? verbatim`call ${client} append x a` : verbatim`call ${client} get x`;
+      return sentences(
+        isOfAppends
+          ? t`No append has been answered, so this has no answer to judge.`
+          : t`No read or write has been answered, so this has no answer to judge.`,
+        beforeText(isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`),
+      );
+    }
+  }
+}
+
+const awaitAnswered = (client: string): string => verbatim`await answered ${client}`;
+
+const printLimit = (action: CheckAction): string =>
+  action.do === 'await' && action.within !== DEFAULT_AWAIT_MS ? verbatim` within ${action.within}` : '';
+
+const insteadText = (lines: string): string => t`Write “${lines}” instead.`;
+
+const beforeText = (lines: string): string => t`Put “${lines}” before this check.`;
+
+/** A part of a verdict. */
+export const vacuousLineText = (line: number): string => t`line ${line} may test nothing`;
