@@ -276,6 +276,21 @@ test('of 100 seeds, a failing one opens where its wait began', async ({ playgrou
   await expect(page.getByText('All 100 seeds pass.')).toBeVisible();
 });
 
+test('a check of an earlier answer has no tick, and fails once the advice is followed', async ({
+  playground,
+  page,
+}) => {
+  const { text, notes, verdict } = await openScript(playground);
+  const start = 'raft 1\nnodes 3\ncall c1 put x 1; await answered\ncrash followers\ncall c1 put x 2\n';
+  await rewrite(text, `${start}await answer c1 = ok`);
+  await expect(verdict).toHaveText('2 checks pass · line 6 may test nothing');
+  await expect(notes).toHaveText([/earlier request, “put x 1”.*Put “await answered c1” before/]);
+  await page.getByRole('button', { name: 'Try 100 seeds' }).click();
+  await expect(page.getByText('In 100 seeds, line 6 may test nothing.')).toBeVisible();
+  await rewrite(text, `${start}await answered c1\nawait answer c1 = ok`);
+  await expect(verdict).toHaveText('✗ Line 6 fails');
+});
+
 test('a run of hours shows its progress, and is dropped at the next edit', async ({ playground }) => {
   const { text, verdict } = await openScript(playground);
   await rewrite(text, 'raft 1\nnodes 7\nworkload\nrepeat 10 { wait 3600000 }\nexpect leader');

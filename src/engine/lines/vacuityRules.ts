@@ -10,7 +10,7 @@ import type { CommandType, Selector, SelectorList } from '../../model/scenario/c
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
-import { allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
+import { actionConditions, allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
 import { type ClerkNode, clerksOf, type World } from '../../model/world.ts';
 import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
@@ -90,7 +90,18 @@ function findLeaderWithoutMajority(world: World): Vacuity | null {
 function findRemainingLeader(world: World, servers: SelectorList): Vacuity | null {
   const ids = resolveSelection(selectorScopeOf(world), servers);
   const leader = leadersOf(world).find(({ id, health }) => health === 'up' && ids.includes(id));
-  return leader ? { code: 'still-leader', ...nameLeader(world, leader.id) } : null;
+  return leader && !checksRole(world, leader.id) ? { code: 'still-leader', ...nameLeader(world, leader.id) } : null;
+}
+
+/** A script that also checks the server's role tells the two meanings of "leader" apart. */
+function checksRole(world: World, server: NodeId): boolean {
+  const scope = selectorScopeOf(world);
+  return allActions(world.script)
+    .flatMap(actionConditions)
+    .some(
+      (check) =>
+        check.kind === 'field' && check.field === 'role' && resolveSelector(scope, check.node).includes(server),
+    );
 }
 
 /** Finds a variable for the advice, because the leader's id changes with the seed. */

@@ -37,7 +37,7 @@ function followAdvice(lines: string) {
 }
 
 /** Each script passes. The last column says whether its claim is true. */
-const VACUOUS = [
+const VACUOUS: [reason: string, lines: string, isTrue: boolean][] = [
   ['too-early', `${S} / call c1 put x 1 / expect not answered`, false],
   ['too-early', `${S} / crash leader / await no leader / wait 3s`, false],
   ['too-early', `${S} / ${W} / call c1 put x 2 / expect value x=1 on leader`, false],
@@ -58,7 +58,7 @@ const VACUOUS = [
   ['no-answers', `${S} / expect linearizable`, true],
   ['no-answers', `${S} / ${W} / call c1 append x a / expect appends once`, true],
   ['no-answers', `${S} / ${W} / expect appends once`, true],
-] as const;
+];
 
 function expectAdviceToWork([reason, script, isTrue]: (typeof VACUOUS)[number], seed: number) {
   const lines = `seed ${seed} ${script}`;
@@ -79,6 +79,8 @@ it.each([
   `${S} / call c1 put x 1 / expect not answered / await answered`,
   `${S} / call c1 put x 1 / expect not answered / crash leader`,
   `${S} / crash any follower / await leader`,
+  `${S} / crash leader / expect no leader / await leader`,
+  `${S} / ${CUT} / wait 1s / expect not leader $old / expect $old.role = leader`,
   `${S} / crash leader / expect no leader / note Nobody leads for a moment.`,
   `${S} / timeout n1 / expect n1.role = candidate`,
   `${S} / crash n1 / expect now < 500`,

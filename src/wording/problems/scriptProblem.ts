@@ -9,7 +9,8 @@ import { conditionMismatchText } from './mismatch.ts';
 import { ruleFaultText } from './ruleFault.ts';
 
 export const setupMistakeText = formatterByCode<SetupMistake>({
-  'snapshots-off': () => t`Snapshots are off. Switch them on with a setup line such as “snapshot-every 10”.`,
+  'snapshots-off': () =>
+    t`Snapshots are off. To take one after every 10 entries, add the setup line “snapshot-every 10”.`,
   'empty-group': ({ shard, group, groups }) =>
     t`Shard ${shard} was given to group ${group}, which has no servers. Use a group that has some: ${groups.join(', ')}.`,
 });

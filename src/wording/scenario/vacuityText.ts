@@ -1,5 +1,6 @@
 // Says what a vacuous check has judged, and what to write instead. For the editor and the CLI alike.
-import type { CheckAction, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
+import { negated } from '../../model/scenario/scenario.ts';
+import type { CheckAction, JudgedLeader, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
 import { DEFAULT_AWAIT_MS } from '../../scenario/bounds.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { t, verbatim } from '../../translations/translate.ts';
@@ -12,9 +13,11 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       const { commandLine: line, at, falseAt } = vacuity;
       const time = secondsText(falseAt);
       const seconds = Math.max(1, Math.ceil((falseAt - at) / 1000));
+      const opposite = action.condition.kind === 'no leader' ? 'leader' : printCondition(negated(action.condition));
       return sentences(
         t`This is checked before the cluster can react to line ${line}. By ${time} s, it’s false.`,
         insteadText(verbatim`wait ${seconds}s; expect ${printCondition(action.condition)}`),
+        t`If you mean only this moment, put “await ${opposite}” after it.`,
       );
     }
     case 'earlier-answer': {
@@ -40,12 +43,12 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       return sentences(
         t`This accepts ${node} as the leader, although it can’t exchange messages with a majority.`,
         t`To wait for another leader, write “${lines}” instead.`,
-        t`If you mean this one, name it after “leader”.`,
+        t`If you mean this one, use “leader ${serverName(vacuity)}”.`,
       );
     }
     case 'still-leader': {
-      const { node, name, isNamed } = vacuity;
-      const server = isNamed ? `$${name}` : node;
+      const { node } = vacuity;
+      const server = serverName(vacuity);
       const line = verbatim`${action.do} ${server}.role != leader${printLimit(action)}`;
       return sentences(
         t`This passes although ${node} hasn’t stepped down. To check that it does, write “${line}” instead.`,
@@ -65,6 +68,8 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     }
   }
 }
+
+const serverName = ({ node, name, isNamed }: JudgedLeader): string => (isNamed ? `$${name}` : node);
 
 const awaitAnswered = (client: string): string => verbatim`await answered ${client}`;
 
