@@ -15,6 +15,16 @@ test('a lesson is written beside its preview, outlasts a reload, and opens for s
   await expect(editor.locator('[data-mark^=✗] + .line-note').first()).toContainText('wait for something else');
   await expect(page.getByRole('button', { name: 'Copy link for students' })).toBeDisabled();
 
+  await test.step('the text shows the right choice, and a goal that is won too easily', async () => {
+    const question = 'question Who leads? {\nchoice n2\nchoice n1\ncorrect\n}\nreveal';
+    const goal = 'goal Stop all elections. { reach no leader; solve crash n1, n2, n3 }';
+    await rewrite(editor, `raft 1; timeout n1; await leader\n${question}\n${goal}`);
+    await expect(editor.locator('[data-mark="✓ right choice"]')).toHaveText('choice n1');
+    await expect(editor.locator('.line-note')).toHaveText(['The right choice is “n1”.', /^“crash n1” alone/]);
+    await expect(page.locator('.script-verdict')).toHaveText('It runs to its end, but line 8 has a warning');
+    await expect(page.getByRole('button', { name: 'Copy link for students' })).toBeEnabled();
+  });
+
   await rewrite(editor, lessonTemplate().replace('This server leads', 'Homework'));
   await expect(lesson).toContainText('It follows the new');
   await page.reload();

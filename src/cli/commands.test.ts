@@ -8,12 +8,18 @@ import * as threads from './shell/threadPool.ts';
 
 const report = (part: string, failed = 0) => JSON.stringify({ tool: 'soak', part, passed: 3, failed, faults: [] });
 
+const LESSON = `raft 1; nodes 3; timeout n1; await leader
+question Who leads? { choice n2; choice n1; correct }; reveal
+goal Stop all elections. { reach no leader; solve crash n1, n2 }`;
+
 const FILES = {
   'good.raft': 'raft 1\nnodes 1 seed 7\n@20 end',
   'bad.raft': 'raft 1\nnodes 1\nexpect leader\nend',
   'rule.raft': 'raft 1\nnodes 1\nrule grantVote {\n  return false;\n}\nend',
   'typo.raft': 'raft 1\ncrsh n1',
   'show.raft': 'raft 1\nshow disk, votedFor\nstop So.\nend',
+  'lesson.raft': LESSON,
+  'given.raft': `${LESSON}\n# raft-playground: for students`,
   'labrpc.raft': 'raft 1\nnetwork labrpc',
   '1.json': report('1/2'),
   '2.json': report('2/2'),
@@ -36,6 +42,9 @@ it.each<[string, number, RegExp]>([
   ['scenario #v=1&t=raft+1%0Await+70%0Aend', 0, /^ok .* 70 ms/],
   ['scenario show.raft', 0, /^ok .*\nshow\.raft:3: warning: .* not for “disk”/],
   ['scenario #v=1&e=9&r=qbTA&p=after-a-crash&stop=4', 0, /^ok .*\nThis link’s step is gone/],
+  ['scenario lesson.raft', 0, /^ok .*\n {2}question in line 2: .*“n1”\.\n {2}warning: line 3: “crash n1” alone .*\n$/],
+  ['scenario given.raft', 0, /^ok .*\n$/],
+  [`scenario #v=1&t=${encodeURIComponent(LESSON)}`, 0, /^ok .*\n$/],
   ['scenario typo.raft', 2, /^typo\.raft:2:1: /],
   ['merge 1.json 2.json', 0, /^6 passed, 0 failed\n$/],
   ['merge 1.json 2-bad.json', 1, /^6 passed, 1 failed\n$/],

@@ -1,4 +1,4 @@
-// Finds and rewrites the `solve` lines of a goal in a lesson's text. A goal is given by the line on which it begins.
+// Finds the `choice` and `solve` lines of a lesson's text, and rewrites the latter. A goal is given by its first line.
 import type { Command } from '../model/scenario/command.ts';
 import { parseWithParts } from './parse.ts';
 import { printCommand } from './printCommand.ts';
@@ -18,6 +18,12 @@ function partsOfGoal(source: string, line: number): { goal: TextPart; steps: Tex
 /** Returns the line of each step of the solution. */
 export function solveLines(source: string, goalLine: number): number[] {
   return partsOfGoal(source, goalLine)?.steps.map((step) => lineOf(source, step)) ?? [];
+}
+
+/** Returns the line of each choice of all questions. */
+export function choiceLines(source: string): number[] {
+  const read = parseWithParts(source);
+  return read.ok ? read.parts.filter(({ word }) => word === 'choice').map((part) => lineOf(source, part)) : [];
 }
 
 /** Deletes the goal's solution, and writes these moves at the end of its block. */

@@ -85,7 +85,7 @@ export function lineByHandAt(scenario: Scenario, line: number): LineByHand | und
 
 function setupEdits(source: string, parts: readonly TextPart[], before: Setup, after: Setup): Edit[] {
   const change = diffSetup(parts, before, after);
-  const setup = parts.filter(({ word }) => !['script', 'goal', 'solve', 'by', 'hand'].includes(word));
+  const setup = parts.filter(({ word }) => !['script', 'choice', 'goal', 'solve', 'by', 'hand'].includes(word));
   const last = setup.at(-1) as TextPart; // the header `raft 1` is always a part
   const vary = setup.find(({ word }) => word === 'vary');
   const isVaried = ({ start }: TextPart) => vary !== undefined && start >= vary.start && start < vary.end;

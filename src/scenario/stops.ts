@@ -141,8 +141,9 @@ export function readQuestion(reader: Reader, about: LessonFocus | null, readLine
   };
   const options: { hidesVerdicts?: true } = {};
   readLines('question-block', {
-    choice: () => {
+    choice: (keyword) => {
       choices.push({ text: readText(reader, 'choice-text'), condition: null, because: '' });
+      recordPart(reader, 'choice', keyword);
     },
     correct: () => {
       latest('correct').isCorrect = true;

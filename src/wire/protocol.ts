@@ -23,6 +23,7 @@ import type { Command } from '../model/scenario/command.ts';
 import type { ScriptFailure } from '../model/scenario/director.ts';
 import type { FlatRun } from '../model/scenario/flatRun.ts';
 import type { MomentResult } from '../model/scenario/foundMoment.ts';
+import type { GoalWarning, RightChoice } from '../model/scenario/lessonReview.ts';
 import type { Moment, PlacedNote } from '../model/scenario/moment.ts';
 import type { PuzzleReview } from '../model/scenario/puzzleReview.ts';
 import type {
@@ -189,6 +190,9 @@ export type EngineRequest =
   /** Asks for the scenario that shows one answer about drawn logs. The loaded run doesn't change. */
   | { readonly type: 'replay'; readonly drawing: Drawing; readonly goal: ReplayGoal }
   | LinesRequest
+  /** Reviews a lesson's goals. Like `lines`, it works in slices: send `moreGoals` to the same worker to go on. */
+  | { readonly type: 'goals'; readonly scenario: Scenario; readonly data?: JobData; readonly budgetMs: number }
+  | { readonly type: 'moreGoals'; readonly budgetMs: number }
   | ExportRequest
   | CompareRequest
   | SearchRequest;
@@ -325,8 +329,12 @@ export interface TrialReply {
   readonly fault: { readonly step: StepIndex; readonly at: Tick } | null;
   /** The user commands that reproduce this run, including the solutions of the scenario's goals. */
   readonly userCommands: readonly UserCommand[];
-  /** Where the stops of a lesson are in that run, in order. */
-  readonly stops: readonly (StopContents & { readonly step: StepIndex; readonly at: Tick })[];
+  /** Where the stops of a lesson are in that run, in order. A question has `right` once it's revealed. */
+  readonly stops: readonly (StopContents & {
+    readonly step: StepIndex;
+    readonly at: Tick;
+    readonly right?: RightChoice;
+  })[];
   readonly steps: StepIndex;
   readonly endedAt: Tick;
   readonly linearizable: LinearizabilityResult['verdict'];
@@ -365,6 +373,8 @@ export type EngineReply =
   | TrialReply
   | LinesProgress
   | LinesReply
+  /** `warnings` is null until the review is complete. */
+  | { readonly type: 'goalReview'; readonly warnings: readonly GoalWarning[] | null }
   | { readonly type: 'measured'; readonly dots: readonly Dot[] }
   | { readonly type: 'dotDetails'; readonly details: DotDetails }
   | { readonly type: 'foundClip'; readonly clip: FoundClip }

@@ -49,6 +49,8 @@ const TOOL_REQUESTS = [
   'trial',
   'lines',
   'moreLines',
+  'goals',
+  'moreGoals',
   'measure',
   'dotDetails',
   'findMoment',

@@ -12,6 +12,7 @@ import type { SeedRun } from '../../wording/measure/seedFindings.ts';
 import { missingInputLine } from '../../wording/problemLine.ts';
 import { measuredLines } from '../batch/measuredRows.ts';
 import { type HeadlessResult, runHeadless, withLinearizability } from './headless.ts';
+import { lessonLines } from './lessonLines.ts';
 import { runToLinkedMoment } from './openLink.ts';
 import {
   firstFailureLines,
@@ -40,7 +41,7 @@ export interface RunPlan {
   readonly codeNotRun: readonly string[];
   /** `table` prints nothing about a single run. */
   readonly output: 'text' | 'json' | 'table';
-  /** Advice on a lost message takes several more runs to the script's end, so only a single, whole run gets it. */
+  /** Advice on a lost message and the review of goals take several more runs, so only a single, whole run gets them. */
   readonly triesAdvice?: boolean;
 }
 
@@ -105,11 +106,8 @@ function runOnce(
   return { outcome: withLinearizability(scenario, data, { ...trial, ok: dot.ok }), dot };
 }
 
-function resultLines(
-  { name, preset, row, scenario, triesAdvice = false }: RunPlan,
-  outcome: HeadlessResult,
-  dot: Dot | null,
-): string[] {
+function resultLines(plan: RunPlan, outcome: HeadlessResult, dot: Dot | null): string[] {
+  const { name, preset, row, scenario, triesAdvice = false } = plan;
   const missing = outcome.world.job?.missing;
   return [
     scenarioSummaryLine(row ? `${name}  ${row}` : name, outcome),
@@ -117,6 +115,7 @@ function resultLines(
     ...(missing ? [`  The job can’t run, because ${missingInputLine(missing)}.`] : []),
     ...withoutEffectLines(outcome),
     ...warningLines(outcome, triesAdvice),
+    ...lessonLines(plan, outcome),
     ...noteLines(outcome),
     ...firstFailureLines(outcome, preset),
     ...nonLinearizableLines(outcome),

@@ -112,7 +112,7 @@ export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): str
   return [...idle, ...faults, ...vacuousChecks.map((check) => warningLine(check.line, vacuityText(check)))];
 }
 
-const warningLine = (line: number, text: string): string => `  warning: line ${line}: ${text}`;
+export const warningLine = (line: number, text: string): string => `  warning: line ${line}: ${text}`;
 
 function counted(world: World): object {
   const { messages, bytes, elections, commits, snapshots } = totalsOf(world);

@@ -16,21 +16,11 @@ import { listFaults } from '../lines/faults.ts';
 import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
 import { missedFaults } from '../lines/missedFaults.ts';
 import { neededRepairs } from '../lines/repairs.ts';
-import { startTrial, type TrialOptions, type TrialResult } from './trial.ts';
+import { continueWork, play, type Search, type Work } from './slicedWork.ts';
+import type { TrialResult } from './trial.ts';
 
 /** The limits of the work for one script. Lines beyond them get their warning without advice. */
 const LIMITS = { lines: 5, places: 3, steps: 60_000 } as const;
-
-const STEPS_PER_SLICE = 100;
-
-/** Yields now and then, so that the caller can interrupt the work. */
-type Work<Result> = Generator<void, Result>;
-
-interface Search {
-  readonly scenario: Scenario;
-  readonly data: JobData | undefined;
-  stepsLeft: number;
-}
 
 export interface ArrivalAdviser {
   readonly byLine: ReadonlyMap<number, ArrivalAdvice>;
@@ -54,10 +44,7 @@ export function createArrivalAdviser(scenario: Scenario, trial: TrialResult, dat
   const work = adviseAll();
   return {
     byLine,
-    run(hasTime) {
-      while (!work.next().done) if (hasTime?.() === false) return false;
-      return true;
-    },
+    run: (hasTime) => continueWork(work, hasTime),
   };
 }
 
@@ -131,17 +118,6 @@ function* helps(
   if (delivery && delivery.step !== hit.fate.arrived.step) return false;
   const allowed = otherWarnings.map((warned) => (warned < above ? warned : warned + added.length));
   return warnedLines(edited, trial).every((warned) => allowed.includes(warned));
-}
-
-/** Runs a scenario. Returns null if the search runs out of steps first. */
-function* play(search: Search, scenario: Scenario, options: TrialOptions): Work<TrialResult | null> {
-  const trial = startTrial(scenario, { ...options, data: search.data });
-  while (search.stepsLeft > 0) {
-    yield;
-    const sliceEnd = search.stepsLeft - STEPS_PER_SLICE;
-    if (trial.run(() => --search.stepsLeft > sliceEnd)) return trial.result();
-  }
-  return null;
 }
 
 /** Returns the first message that a line of the script has hit. Lines by hand have none here, and so get no advice. */

@@ -10,6 +10,7 @@ import { failedCheckObstacle } from '../lines/obstacles.ts';
 import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER } from '../timeline/source.ts';
 import { evaluateCondition } from '../world/conditions.ts';
+import { continueWork, type Work } from './slicedWork.ts';
 
 /** For one line, and for all lines of a run. Five idle servers take about 2,000 steps to let an `await` time out. */
 const ADVICE_STEPS = { line: 20_000, run: 60_000 } as const;
@@ -30,9 +31,6 @@ interface FailedLine {
 /** `world` is where the wait has ended. Null if the steps didn't suffice to tell. */
 type Attempt = { readonly passes: boolean; readonly world: World } | null;
 
-/** Yields before each step, so that the caller can interrupt the work. */
-type Steps<Result> = Generator<void, Result>;
-
 interface Adviser {
   readonly byLine: ReadonlyMap<number, LineAdvice>;
   /** Takes the first failure of each line, and asks only then for the user commands that are known so far. */
@@ -45,7 +43,7 @@ export function createAdviser(): Adviser {
   const failedLines = new Map<number, FailedLine>();
   const byLine = new Map<number, LineAdvice>();
 
-  function* adviseAll(): Steps<void> {
+  function* adviseAll(): Work<void> {
     let stepsLeft: number = ADVICE_STEPS.run;
     for (const [line, failed] of failedLines) {
       const { action, before, isByHand } = failed;
@@ -70,10 +68,7 @@ export function createAdviser(): Adviser {
       if (!failedLines.has(failed.failure.line))
         failedLines.set(failed.failure.line, { ...failed, userCommands: failed.userCommands() });
     },
-    run(hasTime) {
-      while (!work.next().done) if (hasTime?.() === false) return false;
-      return true;
-    },
+    run: (hasTime) => continueWork(work, hasTime),
   };
 }
 
@@ -83,7 +78,7 @@ const WAIT: LineAdvice = { code: 'wait' };
  * Runs on with `await` in place of `expect`, through all further rounds of the line. The run so far needs no replay, because the two
  * do the same while the condition holds.
  */
-function* tryAwait(failed: FailedLine, condition: Condition, steps: number): Steps<Attempt> {
+function* tryAwait(failed: FailedLine, condition: Condition, steps: number): Work<Attempt> {
   const { failure, action, before, userCommands } = failed;
   const awaiting: ScriptAction = { do: 'await', condition, within: DEFAULT_AWAIT_MS };
   const script = withAction(before.world.script, (one) => (one === action ? awaiting : one));
@@ -105,7 +100,7 @@ function* tryAwait(failed: FailedLine, condition: Condition, steps: number): Ste
 }
 
 /** No `await` can follow `by hand`, so this looks for a later moment at which the condition holds. */
-function* tryLater({ failure, before, userCommands }: FailedLine, condition: Condition, steps: number): Steps<Attempt> {
+function* tryLater({ failure, before, userCommands }: FailedLine, condition: Condition, steps: number): Work<Attempt> {
   let place = before;
   for (let i = 0; i < steps; i++) {
     if (nextStepTick(place, userCommands, CHECKED_STEPPER) > failure.at + DEFAULT_AWAIT_MS)

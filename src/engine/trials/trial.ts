@@ -2,7 +2,7 @@
 
 import { NEVER, type StepIndex, type Tick } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
-import type { Event } from '../../model/event.ts';
+import type { Event, EventOf } from '../../model/event.ts';
 import type { Violation } from '../../model/ghost.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
@@ -119,6 +119,15 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
     return annotationsDone === annotations.length && isOver(place, userCommands, scriptEnd);
   }
 
+  function noteRightChoice({ line, text }: EventOf<'AnswerShown'>, { director: { stop } }: World): void {
+    const last = stops.at(-1);
+    if (!last || !stop || stop.right === null) return;
+    stops[stops.length - 1] = {
+      ...last,
+      right: { questionLine: stop.line, revealLine: line, index: stop.right, text },
+    };
+  }
+
   /** Returns false if no more steps are due. */
   function takeStep(): boolean {
     const next = advanceRun(place, userCommands, stepper);
@@ -131,6 +140,7 @@ export function startTrial(scenario: Scenario, options: Omit<TrialOptions, 'hasT
       if (isFault(event, expected)) fault = moreSerious(fault, event);
       if (event.type === 'RuleFailed') otherFailures.push(failureOfRule(event));
       if (event.type === 'StopReached') stops.push({ step: event.step, at: event.at, ...stopContents(world) });
+      if (event.type === 'AnswerShown') noteRightChoice(event, world);
     }
     if (done === userCommands.length && events.some(isGoal))
       userCommands = [...userCommands, ...goalSolutionCommands(world)];

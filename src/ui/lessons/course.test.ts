@@ -4,10 +4,10 @@ import { LESSONS, MAIN_PATH } from '../../content/lessons/lessons.ts';
 import { lessonSeconds } from '../../content/lessons/minutes.ts';
 import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
 import { stopsOf } from '../../model/scenario/director.ts';
+import { commandOfClick } from '../../model/scenario/oneClick.ts';
 import { serversOf } from '../../model/world.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { read } from '../session/page.fixture.ts';
-import { commandOfClick } from './oneClick.ts';
 import { lessonScenes } from './scene.ts';
 import { hasLogs, hasServers } from './sceneSpec.ts';
 

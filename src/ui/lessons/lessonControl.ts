@@ -2,6 +2,7 @@
 
 import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
+import { commandOfClick, isLiveGoal } from '../../model/scenario/oneClick.ts';
 import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import { LESSON_STOP_KINDS, type MilestoneKind } from '../../model/timeline.ts';
 import { serversOf } from '../../model/world.ts';
@@ -24,7 +25,6 @@ import {
 } from './lesson.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectHintsPassed, selectIsGraded, selectIsLecture, selectLessonHelp, updateHelp } from './lessonHelp.ts';
-import { commandOfClick, isLiveGoal } from './oneClick.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
 import { movesSinceStop, selectIsGoalSolved } from './solvedGoal.ts';

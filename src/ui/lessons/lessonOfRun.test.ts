@@ -1,4 +1,5 @@
 // A lesson that is made from a run passes its own check, and repeats that run exactly.
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
@@ -8,7 +9,9 @@ import { PRESETS } from '../../content/presets/presets.ts';
 import { randomCommand, seededRandomInt } from '../../engine/tests/randomCommand.fixture.ts';
 import { byHandLines, scriptText } from '../../engine/tests/randomScript.fixture.ts';
 import { flattenRun } from '../../engine/trials/flattenRun.ts';
+import { startGoalReview } from '../../engine/trials/reviewGoals.ts';
 import { runTrial, trialReply } from '../../engine/trials/trial.ts';
+import { runWatchedTrial } from '../../engine/trials/watchedTrial.ts';
 import { toArray } from '../../model/base/list.ts';
 import { stopsOf } from '../../model/scenario/director.ts';
 import type { FlatRun } from '../../model/scenario/flatRun.ts';
@@ -51,8 +54,9 @@ function checkQuestion(scenario: Scenario, until: number, share: number, later =
   expect(run, scenario.source).not.toBeNull();
   const text = questionLesson(run as FlatRun, NO_FOCUS, QUESTION);
   const lesson = parsed(text);
-  const trial = runTrial(lesson, { until: null });
+  const trial = runWatchedTrial(lesson, { until: null });
   expect([trial.ok, lessonRunProblems(text, lesson.script, trialReply(trial))], text).toEqual([true, []]);
+  expect([...trial.vacuousChecks, ...startGoalReview(lesson)()!], text).toEqual([]);
   expect(stopsOf(lesson.script)).toMatchObject([{ do: 'question', show: expect.arrayContaining(['story']) }]);
   const asked = worldAt(lesson, { step: trial.stops.at(-1)?.step ?? 0 });
   expect([asked.director.stop?.action.text, asked.now], text).toEqual([QUESTION.text, tick]);

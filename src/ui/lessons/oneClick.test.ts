@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { lessonPausesOf } from '../../engine/tests/lessonPauses.fixture.ts';
+import { commandOfClick, isLiveGoal } from '../../model/scenario/oneClick.ts';
 import { serversOf, type World } from '../../model/world.ts';
 import { read } from '../session/page.fixture.ts';
-import { commandOfClick, isLiveGoal } from './oneClick.ts';
 
 const clickable = (world: World) => serversOf(world).flatMap(({ id }) => (commandOfClick(world, id) ? [id] : []));
 

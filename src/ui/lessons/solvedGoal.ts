@@ -5,6 +5,7 @@ import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { isGoalOpen, type LessonStop, openPuzzle } from '../../model/scenario/director.ts';
+import { canMean, type ServerStatus } from '../../model/scenario/oneClick.ts';
 import type { UserCommand } from '../../model/scenario/scenario.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { Milestone } from '../../model/timeline.ts';
@@ -13,7 +14,6 @@ import { selectUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { leadsOnWithoutPause } from './goalPause.ts';
 import { selectHasGivenUpGoal } from './lessonHelp.ts';
-import { canMean, type ServerStatus } from './oneClick.ts';
 
 /** In election timeouts. If the goal is still open this long after the move, it's the reader's turn again. */
 const MAX_WAIT_TIMEOUTS = 10;

@@ -50,6 +50,13 @@ export interface Verdict {
   readonly line?: number;
 }
 
+/** All that the editor says about a text that has run. */
+export interface Review {
+  readonly marks: readonly LineMark[];
+  readonly notes: readonly LineNote[];
+  readonly verdict: Verdict;
+}
+
 const TONES: Readonly<Record<LineOutcome['kind'], Tone>> = {
   done: 'plain',
   skipped: 'plain',

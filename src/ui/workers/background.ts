@@ -8,6 +8,7 @@ import type { RuleCallResult, UserRuleId } from '../../model/raft/userRule.ts';
 import type { ClipCues, FoundClip } from '../../model/scenario/clip.ts';
 import type { FlatRun } from '../../model/scenario/flatRun.ts';
 import type { FoundMoment } from '../../model/scenario/foundMoment.ts';
+import type { GoalWarning } from '../../model/scenario/lessonReview.ts';
 import type { Moment } from '../../model/scenario/moment.ts';
 import type { PuzzleReview } from '../../model/scenario/puzzleReview.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
@@ -54,6 +55,20 @@ export function createBackgroundEngine(jobData: (scenario: Scenario) => Promise<
           if (reply.type !== 'linesProgress') return reply.type === 'lineResults' ? reply : reasonOf(reply);
           onProgress?.(reply);
           request = { type: 'moreLines', budgetMs: LINES_SLICE_MS };
+        }
+        return null;
+      });
+    },
+    /** Tries other moves at a lesson's goals. Null if that was aborted, or the worker couldn't do it. */
+    async reviewGoals(scenario: Scenario, signal: AbortSignal): Promise<readonly GoalWarning[] | null> {
+      const data = await jobData(scenario);
+      return workerPool.withWorker(async (askWorker) => {
+        let request: EngineRequest = { type: 'goals', scenario, budgetMs: LINES_SLICE_MS, ...(data && { data }) };
+        while (!signal.aborted) {
+          const reply = await askWorker(request);
+          if (signal.aborted || reply.type !== 'goalReview') break;
+          if (reply.warnings) return reply.warnings;
+          request = { type: 'moreGoals', budgetMs: LINES_SLICE_MS };
         }
         return null;
       });

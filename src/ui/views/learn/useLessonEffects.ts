@@ -1,11 +1,11 @@
 // The side effects that run when a lesson reaches a stop.
 
 import { useEffect } from 'react';
+import { isLiveGoal } from '../../../model/scenario/oneClick.ts';
 import type { World } from '../../../model/world.ts';
 import { FIRST_LESSON } from '../../app/firstScenario.ts';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { autoplayLiveGoal } from '../../lessons/lessonControl.ts';
-import { isLiveGoal } from '../../lessons/oneClick.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { saveLessonProgress } from '../../store/saved/progress.ts';
 import { selectPreset, selectScenario } from '../../store/selectors.ts';

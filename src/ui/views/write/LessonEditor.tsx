@@ -17,7 +17,7 @@ import { ScriptEditor } from '../../widgets/editor/ScriptEditor.tsx';
 import { KeepSolution } from './KeepSolution.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { LessonToolbar } from './LessonToolbar.tsx';
-import { useLessonCheck, useLessonPreview } from './preview.ts';
+import { useGoalWarnings, useLessonCheck, useLessonPreview } from './preview.ts';
 import { reviewLesson, withLinkRefused } from './problems.ts';
 import './write.css';
 
@@ -37,13 +37,17 @@ export default function LessonEditor() {
   const [side, setSide] = useState<(typeof SIDES)[number]['id']>('text');
   const [latest, runNow] = useLessonCheck(text);
   const check = useMemo(() => (latest?.text === text ? withLinkRefused(latest) : null), [latest, text]);
-  const review = useMemo(() => (check?.kind === 'ran' ? reviewLesson(check) : null), [check]);
+  const goalWarnings = useGoalWarnings(check);
+  const review = useMemo(
+    () => (check?.kind === 'ran' ? reviewLesson(check, goalWarnings) : null),
+    [check, goalWarnings],
+  );
   useLessonPreview(check, line);
   const field = useRef<CodeEditorHandle>(null);
   const stopLine = usePage(selectStopLine);
   const hasScript = usePage(selectHasScript);
   const isStale = latest !== null && latest.kind !== 'ran';
-  const isReady = review?.verdict.tone === 'passed';
+  const isReady = review !== null && review.verdict.tone !== 'failed';
   return (
     <div className="write" data-side={side}>
       <section className="write-head" aria-label={t`Lesson editor`}>

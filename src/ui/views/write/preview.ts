@@ -1,7 +1,9 @@
 // Checks the lesson that is being written, and keeps its preview at the cursor.
+
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { withoutLinesByHand } from '../../../model/scenario/byHand.ts';
+import type { GoalWarning } from '../../../model/scenario/lessonReview.ts';
 import { backgroundEngine, session } from '../../app/pageSession.ts';
 import { type Checker, createChecker, type ScriptCheck, TYPING_PAUSE_MS } from '../../script/checker.ts';
 import { allowCodeOf, isCodeAllowed } from '../../session/ownCode.ts';
@@ -29,6 +31,20 @@ export function useLessonCheck(text: string): readonly [ScriptCheck | null, () =
     void checker.check(text);
   };
   return [check, runNow];
+}
+
+/** Reviews the goals once the text has its verdict. The next edit ends that. Undefined until there is a result. */
+export function useGoalWarnings(check: ScriptCheck | null): readonly GoalWarning[] | undefined {
+  const [reviewed, setReviewed] = useState<{ check: ScriptCheck; warnings: readonly GoalWarning[] } | null>(null);
+  useEffect(() => {
+    if (check?.kind !== 'ran') return;
+    const abort = new AbortController();
+    void backgroundEngine.reviewGoals(check.scenario, abort.signal).then((warnings) => {
+      if (warnings) setReviewed({ check, warnings });
+    });
+    return () => abort.abort();
+  }, [check]);
+  return reviewed?.check === check ? reviewed.warnings : undefined;
 }
 
 /** Keeps the preview at the stop that `line` belongs to. While the text has errors, the last valid preview stays. */

@@ -1,6 +1,7 @@
 // Finds the problems in a lesson's text or run. Each problem has a line and says what to do.
 
 import { countStops } from '../../../model/scenario/director.ts';
+import type { GoalWarning } from '../../../model/scenario/lessonReview.ts';
 import type { Statement } from '../../../model/scenario/scenario.ts';
 import { SYNTAX_LIMITS } from '../../../scenario/bounds.ts';
 import { textsOfAction } from '../../../scenario/readerTexts.ts';
@@ -11,7 +12,8 @@ import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
 import type { FinishedCheck, ScriptCheck } from '../../script/checker.ts';
-import { type LineNote, lineNotes, type Verdict } from '../../script/marks.ts';
+import { type LineNote, lineNotes, type Review, type Verdict } from '../../script/marks.ts';
+import { gradingNotes, lessonMarks } from './gradingMarks.ts';
 import { lessonStopsIn } from './lessonText.ts';
 import { pictureWarnings } from './pictureWarnings.ts';
 
@@ -22,8 +24,8 @@ export interface LessonProblem {
   readonly advice: string;
 }
 
-/** Returns the editor's notes and verdict for a lesson that has run. */
-export function reviewLesson(check: FinishedCheck): { readonly notes: readonly LineNote[]; readonly verdict: Verdict } {
+/** Returns the editor's marks, notes and verdict for a lesson that has run. */
+export function reviewLesson(check: FinishedCheck, goalWarnings: readonly GoalWarning[] = []): Review {
   const { text, scenario, run } = check;
   const problems = lessonRunProblems(text, scenario.script, run.trial)
     .filter((one, i, all) => all.findIndex(({ line }) => line === one.line) === i)
@@ -31,13 +33,25 @@ export function reviewLesson(check: FinishedCheck): { readonly notes: readonly L
   const warnings = pictureWarnings(scenario.script, run.trial).filter(({ line }) =>
     problems.every((problem) => problem.line !== line),
   );
-  const notes = [...problems, ...warnings, ...lineNotes(check).filter(({ tone }) => tone !== 'failed')];
-  const line = problems[0]?.line;
-  if (line !== undefined) return { notes, verdict: { tone: 'failed', line, text: t`Line ${line} needs a change` } };
+  const others = lineNotes(check).filter(({ tone }) => tone !== 'failed');
   return {
-    notes,
-    verdict: { tone: 'passed', text: t`It runs to its end, in ${count(countStops(scenario.script), 'step')}.` },
+    marks: lessonMarks(check, goalWarnings),
+    notes: [...problems, ...gradingNotes(check, goalWarnings), ...warnings, ...others],
+    verdict: lessonVerdict(check, problems, goalWarnings),
   };
+}
+
+function lessonVerdict(
+  { scenario, run }: FinishedCheck,
+  problems: readonly LineNote[],
+  goalWarnings: readonly GoalWarning[],
+): Verdict {
+  const [first] = [...problems, ...goalWarnings, ...run.lines.filter(({ vacuous }) => vacuous)];
+  if (!first) return { tone: 'passed', text: t`It runs to its end, in ${count(countStops(scenario.script), 'step')}.` };
+  const { line } = first;
+  return problems.length > 0
+    ? { tone: 'failed', line, text: t`Line ${line} needs a change` }
+    : { tone: 'warning', line, text: t`It runs to its end, but line ${line} has a warning` };
 }
 
 /** Replaces the syntax errors of a pasted link with one message. A link for students has the answers, so it is never opened here. */

@@ -7,7 +7,7 @@ import type { LineVisit } from '../../../wire/lines.ts';
 import { essentialReference, scenarioReference } from '../../../wording/scenario/reference.ts';
 import { matchesMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
-import { type LineNote, lineMarks, lineNotes, TONE_SIGNS, type Verdict, verdictOf } from '../../script/marks.ts';
+import { lineMarks, lineNotes, type Review, TONE_SIGNS, verdictOf } from '../../script/marks.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { Button } from '../Button.tsx';
 import CodeEditor, { type CodeEditorHandle, type HistoryText } from './CodeEditor.tsx';
@@ -22,7 +22,7 @@ interface Props {
   /** Null until this very text has a check. */
   readonly check: ScriptCheck | null;
   /** Replaces what the editor would say about the check. A lesson has more to get right than a scenario. */
-  readonly review?: { readonly notes: readonly LineNote[]; readonly verdict: Verdict } | null;
+  readonly review?: Review | null;
   /** The line that the picture shows, and its visit if the line has just finished. */
   readonly activeLine: number | null;
   readonly visit?: LineVisit | undefined;
@@ -52,8 +52,8 @@ export function ScriptEditor(props: Props): ReactNode {
   const { field, text, check, review, visit, isVisitChosen = false, waitingLine, onRun } = props;
   const [hasReference, setHasReference] = useState(false);
   const marks = useMemo(
-    () => (check?.kind === 'ran' ? lineMarks(check, visit, waitingLine) : null),
-    [check, visit, waitingLine],
+    () => review?.marks ?? (check?.kind === 'ran' ? lineMarks(check, visit, waitingLine) : null),
+    [check, review, visit, waitingLine],
   );
   const notes = useMemo(() => review?.notes ?? (check && lineNotes(check)), [check, review]);
   const errors = useMemo(

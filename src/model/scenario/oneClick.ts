@@ -1,15 +1,15 @@
 // Lets the reader solve a lesson goal by clicking a server, if the solution is a single crash or restart.
 
-import type { NodeId } from '../../model/base/ids.ts';
-import { leaderOf } from '../../model/raft/group.ts';
-import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
-import { type Director, isGoalOpen } from '../../model/scenario/director.ts';
-import { nodeOf, type ServerNode, type World } from '../../model/world.ts';
+import type { NodeId } from '../base/ids.ts';
+import { leaderOf } from '../raft/group.ts';
+import { nodeOf, type ServerNode, type World } from '../world.ts';
+import type { Command, Selector, SelectorList } from './command.ts';
+import { type Director, isGoalOpen } from './director.ts';
 
 type CrashOrRestart = Extract<Command, { readonly nodes: SelectorList }>;
 
 /** The open goal's solution, if it's a single crash or restart. */
-function singleCommand(director: Director): CrashOrRestart | null {
+export function singleCommand(director: Director): CrashOrRestart | null {
   const goal = director.stop?.action;
   if (goal?.do !== 'goal' || goal.puzzle || !isGoalOpen(director) || director.handStep !== null) return null;
   const [only, ...more] = goal.solution.map(({ command }) => command);
@@ -34,7 +34,7 @@ export function commandOfClick(world: World, id: NodeId): Command | null {
 /** What selectors tell apart. A candidate counts as a follower. */
 export type ServerStatus = 'down' | 'leader' | 'old leader' | 'follower';
 
-function currentStatus(server: ServerNode, world: World): ServerStatus {
+export function currentStatus(server: ServerNode, world: World): ServerStatus {
   if (server.health === 'down') return 'down';
   if (server.raft.role.kind !== 'leader') return 'follower';
   return leaderOf(world, server.group)?.id === server.id ? 'leader' : 'old leader';
