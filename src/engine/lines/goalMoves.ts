@@ -6,7 +6,7 @@ import { withTargets } from '../../model/scenario/commandTargets.ts';
 import type { LessonStop } from '../../model/scenario/director.ts';
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import { canMean, commandOfClick, currentStatus, singleCommand } from '../../model/scenario/oneClick.ts';
-import { type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { resolveSelection } from '../world/selectors.ts';
 
@@ -22,7 +22,15 @@ export function partsOfSolution(world: World, solution: readonly Command[]): Com
     const ids = listedProcesses(world, command);
     return ids.length > 1 ? ids.map((id) => withTargets(command, [id])) : [];
   });
-  return solution.length > 1 ? [...singles, ...solution] : singles;
+  const parts = solution.length > 1 ? [...singles, ...solution] : singles;
+  return parts.filter((part) => !restartsRunningServer(world, part));
+}
+
+/** Such a restart also crashes the server, so it does more than the line does in the solution. */
+function restartsRunningServer(world: World, command: Command): boolean {
+  return (
+    command.type === 'restart' && listedProcesses(world, command).some((id) => nodeOf(world, id)?.health !== 'down')
+  );
 }
 
 /** A click that only shows the hint. `move` is the solution with this server in place of its last one. */
@@ -48,6 +56,8 @@ export function refusedClicks(world: World): RefusedClick[] {
   const solution = singleCommand(world.director);
   const accepted = acceptedClicks(world);
   if (!solution || accepted.length === 0 || stop?.action.do !== 'goal' || stop.action.hints.length === 0) return [];
+  // An author who writes a role or a variable means that one, and finding it may be the task.
+  if (solution.nodes.some(({ kind }) => kind !== 'id')) return [];
   const sentences = [stop.action.text, ...stop.action.hints].flatMap((text) => text.split(/[.!?:;。！？：；]/));
   const pointers = [...highlightedSets(stop), ...sentences.flatMap((sentence) => namedSets(world, sentence))];
   const leading = pointers.filter((set) => accepted.some((id) => set.includes(id)));
@@ -63,11 +73,13 @@ function highlightedSets({ about }: LessonStop): readonly (readonly NodeId[])[] 
   return ['nodes' in about ? about.nodes : [...(about.from ?? []), ...(about.to ?? [])]];
 }
 
+const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? [];
+
 const OLD_LEADER = /\b(old|former|previous|last|first|crashed|was|was the) leader|\bled\b|[旧原老前的] ?(leader|领导)/i;
 
 /** Returns the sets of servers that a sentence names: by their ids, by their group, and by their role. */
 function namedSets(world: World, sentence: string): NodeId[][] {
-  const words: readonly string[] = sentence.toLowerCase().match(/[a-z\d]+/g) ?? [];
+  const words = wordsOf(sentence);
   const isNamedRole = (server: ServerNode): boolean => {
     const status = currentStatus(server, world);
     // A server that has led its last term has voted for itself.
@@ -80,6 +92,12 @@ function namedSets(world: World, sentence: string): NodeId[][] {
     servers.filter(({ group }) => words.includes(String(group))),
     servers.filter(isNamedRole),
   ].map(idsOf);
+}
+
+/** Whether a command, a condition or a text below the goal names one of these servers. */
+export function isNamedLater({ script, director }: World, ids: readonly NodeId[]): boolean {
+  const later = script.slice(script.findIndex(({ action }) => action === director.stop?.action) + 1);
+  return wordsOf(JSON.stringify(later)).some((word) => ids.includes(word));
 }
 
 /** Returns the goal's solution with a selector that accepts a click on exactly these servers, or null if none does. */

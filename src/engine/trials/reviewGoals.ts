@@ -9,7 +9,7 @@ import type { GoalFlaw, GoalWarning } from '../../model/scenario/lessonReview.ts
 import type { Scenario, StopAction } from '../../model/scenario/scenario.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
-import { acceptedClicks, partsOfSolution, refusedClicks, solutionAccepting } from '../lines/goalMoves.ts';
+import { acceptedClicks, isNamedLater, partsOfSolution, refusedClicks, solutionAccepting } from '../lines/goalMoves.ts';
 import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER } from '../timeline/source.ts';
 import { continueWork, play, type Search, type Work } from './slicedWork.ts';
@@ -81,8 +81,9 @@ function* findRefusedClick(search: Search, goal: Goal, trial: TrialResult): Work
   if (!move) return null;
   const accepted = acceptedClicks(goal.world);
   const refused = winners.map(({ id }) => id);
-  const wider = solutionAccepting(goal.world, [...accepted, ...refused]);
+  const all = [...accepted, ...refused];
   // The lesson goes on from an accepted click, so its later lines have to hold after each.
+  const wider = isNamedLater(goal.world, all) ? null : solutionAccepting(goal.world, all);
   const works = wider !== null && (yield* runsAlike(search, goal, trial, [wider, ...moves]));
   return { code: 'click-refused', refused, accepted, move, solution: works ? wider : null };
 }

@@ -13,7 +13,7 @@ export function goalFlawText(flaw: GoalFlaw): string {
   if (flaw.code === 'part-wins')
     return sentences(
       t`“${move}” alone already wins this goal. One instant is enough for “reach”.`,
-      t`If that move shouldn’t win, add a “reach” that it never makes true. If it should, make it the whole solution.`,
+      t`Change “reach” so that it needs your whole solution. If that move is enough, make it the solution.`,
     );
   const { refused, accepted } = flaw;
   const solution = flaw.solution && printCommand(flaw.solution);

@@ -56,7 +56,8 @@ it.each([
   [`${S} / goal Elect another one. { reach leader; solve crash n1 }`, 'before the student acts'],
   [`${STUCK} / goal Get it answered. { ${RESTART} }`, 'write “solve restart any down”'],
   [`${STUCK} / about n3, n4, n5; goal n3, n4 and n5 are down. { ${RESTART} }`, 'Clicks on n4 and n5 '],
-  [`${STUCK} / goal Get it answered. { ${RESTART} }; await value x=1 on n3`, 'Name n3 in the goal’s text'],
+  [`${STUCK} / goal Get it answered. { ${RESTART} }; stop n3 is back.`, 'Name n3 in the goal’s text'],
+  [`${STUCK}; let s = n3 / goal Get it answered. { ${RESTART} }; await value x=1 on $s`, 'Name n3 in the goal’s text'],
   [`${S} / goal Crash a follower. { reach count of up = 4; hint Click.; solve crash n2 }`, 'crash any follower”'],
   [`${S} / goal End the majority. { reach count of up < 3; hint Click.; solve crash n1, n2, n3 }`, 'crash any 3 up”'],
   [
@@ -83,6 +84,8 @@ it.each([
   `${STUCK}; goal Get it answered. { ${RESTART}; reach value x=1 on n3 }`,
   `${S}; goal Crash the leader. { reach count of up = 4; hint Click.; solve crash n1 }`,
   `${S}; crash n1, n2; goal Restart the old leader. { reach count of up = 4; hint Click.; solve restart n1 }`,
+  `${S}; goal Crash who sends heartbeats. { reach count of up = 4; hint Click.; solve crash leader }`,
+  `${S}; goal Crash and restart n1. { reach n1.role = follower; solve crash n1; solve +500 restart n1 }`,
   lessonTemplate(),
   appendLessonPart(lessonTemplate(), Object.values(lessonSnippets()).join('\n')).text,
   TUTORIAL.map(([, text]) => text).join(''),

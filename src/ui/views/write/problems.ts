@@ -94,7 +94,8 @@ export function lessonRunProblems(text: string, script: readonly Statement[], ru
   if (run.failures.length > 0) return run.failures.map(({ line, problem }) => at(line, scriptProblemText(problem)));
   const missed = stops[run.stops.length];
   if (!missed) return stops.flatMap((stop) => longTexts(stop, lines));
-  const advice = t`Look for an “end” above it, or a goal that its “solve” doesn’t reach.`;
+  // The rest of a solution counts as the reader's own commands, which end a lesson.
+  const advice = t`Look for an “end” above it, or a goal that is reached before its last “solve” line.`;
   return [{ ...at(missed.line, t`Students never get here.`), advice }];
 }
 
