@@ -3,12 +3,13 @@
 
 import { binarySearch } from '../../model/base/binarySearch.ts';
 import { groupBy } from '../../model/base/groupBy.ts';
+import { BANNERS } from './banners.ts';
 import { byStart, type Interval, overlapping, subtract, union } from './intervals.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
 import { parseLogTime } from './logTime.ts';
 import { WITH_LEADER } from './memberView.ts';
-import { BANNERS, STARTUP_KINDS } from './processStarts.ts';
+import { STARTUP_KINDS } from './processStarts.ts';
 import type { LeaderPeriod, LogSystem, LogTime, MemberId } from './report.ts';
 import { type TimedLine, timedLines } from './timedLines.ts';
 
