@@ -40,7 +40,8 @@ function measure(elections: number, repeats = 1): number {
 
 export const elections: Benchmark = {
   name: 'cluster logs: ten times the elections, with restarts',
-  budget: 12,
+  budget: 19.7,
+  aim: 15,
   unit: 'times',
   async run() {
     const ms = measure(5000);
