@@ -1,7 +1,7 @@
 // Homework that is opened again shows what is done, and gives the grader's verdicts.
 import type { Page } from '@playwright/test';
 import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
-import { expect, type Playground, test } from '../support/fixtures.ts';
+import { delayRequest, expect, type Playground, test } from '../support/fixtures.ts';
 import { homeworkAt, storedTries } from '../support/storedWork.ts';
 
 const TEXT = LESSON_TEXT.replace('solve crash n2', 'solve crash any follower');
@@ -67,4 +67,56 @@ test('an answer is judged by the run in which it was given', { tag: '@phone-only
     await expect(note(page, 'In this run, the answer is “No”.')).toBeInViewport();
     expect((await storedTries(page)).at(-1)).toMatchObject({ stop: 4, choice: 1, right: 1 });
   }
+});
+
+/** Collects every text that the lesson's panel has had since the page was loaded, however briefly. */
+async function watchPanel(page: Page): Promise<() => Promise<string>> {
+  await page.addInitScript(() => {
+    const texts = new Set<string>();
+    Object.assign(globalThis, { panelTexts: texts });
+    const collect = () => texts.add(document.querySelector('#root .lesson-body')?.textContent ?? '');
+    new MutationObserver(collect).observe(document, { subtree: true, childList: true, characterData: true });
+  });
+  return () => page.evaluate(() => [...Reflect.get(globalThis, 'panelTexts')].join('\n'));
+}
+
+test('nothing untrue is shown on the way to a verdict or a score', { tag: '@phone-only' }, async ({ page }) => {
+  const panelTexts = await watchPanel(page);
+  const headline = page.locator('#root .lesson-text');
+  const text = TEXT.replace('reveal', 'wait 60s\nreveal').replace(/goal .*?}/s, '');
+  const graderFile = '**/assets/marks-*.js';
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.route(graderFile, (route) => route.abort());
+  await page.goto(`./#v=1&stop=2&t=${encodeURIComponent(text)}`);
+
+  await test.step('a first answer isn’t repeated', async () => {
+    await press(page, 'One');
+    await expect(page.locator('.lesson-forward')).toHaveText('Skip');
+    await press(page, 'Step 3 of 3');
+    await press(page, 'Yes');
+    await expect(label(page)).toHaveText('Right!');
+    expect.soft(await panelTexts()).not.toMatch(/You answered|Answered/);
+  });
+
+  await test.step('without the grader’s code, an answer that was left by a dot isn’t wrong', async () => {
+    await press(page, 'Next');
+    await expect.soft(headline).toContainText('couldn’t be checked');
+    await expect.soft(page.getByLabel('Not checked yet')).toHaveCount(1);
+    await expect(page.getByRole('button', { name: 'Hand in…' })).toBeInViewport();
+  });
+
+  await page.unrouteAll();
+  const bringGrader = await delayRequest(page, graderFile);
+  await test.step('a reload gives nothing up', async () => {
+    await page.reload();
+    await expect(label(page)).toHaveText('Right!');
+    expect.soft(await panelTexts()).not.toMatch(/Given? up|What do you think/);
+  });
+
+  await test.step('the score waits for the grader', async () => {
+    await press(page, 'Next');
+    await expect(headline).toHaveText('Checking your answers…');
+    bringGrader();
+    await expect(headline).toHaveText('Questions: 2 of 2 right');
+  });
 });

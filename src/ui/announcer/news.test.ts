@@ -211,7 +211,7 @@ describe('the news of a run', () => {
 
   it('has each stop and verdict of every lesson once, and nothing else at a question', LONG, () => {
     for (const { id, text } of PATHS.flatMap(({ chapters }) => chapters.flatMap(({ lessons }) => lessons))) {
-      const page = listenTo(text, { screen: { kind: 'lesson' } });
+      const page = listenTo(text, { preset: id, screen: { kind: 'lesson' } });
       page.look();
       for (let isOver = false; !isOver; ) {
         while (!page.ask({ type: 'jump', kinds: LESSON_WAIT_KINDS, forward: true, horizon: 60_000 }).reached);

@@ -6,11 +6,13 @@ import { QUIZ_EDITIONS } from '../../content/lessons/quizParts.ts';
 import { replayToStop } from '../../engine/trials/replayToStop.ts';
 import { reportTrial } from '../../engine/trials/trial.ts';
 import { LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
-import { type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
+import { findRightChoice, type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
 import { lessonRevision, studentLink } from '../../links/studentLink.ts';
+import { lessonTexts } from '../announcer/lessonTexts.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
+import { readLessonProgress } from '../store/saved/progress.ts';
 import { selectCountedTryNote, selectFirstAnswerVerdict, selectIsAnswerRight } from './countedTry.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
@@ -33,10 +35,15 @@ const engine: LessonEngine = {
   trial: async (scenario) => reportTrial(scenario, undefined, () => true),
 };
 
+const eventually = (check: () => void): Promise<void> => vi.waitFor(check, { interval: 5, timeout: 20_000 });
+
+/** The first answer has an animation, whose last millisecond is the goal's first. */
+const ANIMATED_TEXT = LESSON_TEXT.replace('reveal', 'wait 100\nreveal');
+
 /** A new page with the same browser storage, as after a reload. */
-async function page(text: string, stop: number, isPreview = false) {
+async function page(text: string, stop: number, isPreview = false, grader = engine) {
   const { session, state } = testSession();
-  watchFirstTries(session.store, engine);
+  watchFirstTries(session.store, grader);
   await session.load(read(text), { isPreview });
   await session.seekStop(stop);
   const help = (choice: number | null, hints = 0) =>
@@ -116,33 +123,135 @@ it('says nothing of earlier tries in the editor’s preview', async () => {
   expect(selectCountedTryNote(state())).toBe('');
 });
 
-it('gives the grader’s verdict on a question that depends on a goal, wherever the tab is closed', async () => {
-  const solution = await solutionMoves(engine, LESSON);
+it('gives the grader’s verdicts and score, however an answer is left and wherever the tab is closed', async () => {
+  const lesson = read(ANIMATED_TEXT);
+  const solution = await solutionMoves(engine, lesson);
   const visit = fc.record({
+    earlyChoice: fc.constantFrom(0, 1),
+    leavesBy: fc.constantFrom('the answer', 'a dot', 'Back', 'a reload', 'another lesson'),
     victim: fc.constantFrom('n2', 'n3'),
     choice: fc.constantFrom(0, 1),
     closesAfter: fc.constantFrom('the goal', 'the choice', 'the answer'),
   });
   const property = fc.asyncProperty(fc.array(visit, { minLength: 2, maxLength: 3 }), async (visits) => {
     stored.clear();
-    for (const [i, { victim, choice, closesAfter }] of visits.entries()) {
+    for (const [i, { earlyChoice, leavesBy, victim, choice, closesAfter }] of visits.entries()) {
       const end = i === visits.length - 1 ? 'the answer' : closesAfter;
-      const { session, state, help, tries } = await page(LESSON_TEXT, 3);
+      const opened = await page(ANIMATED_TEXT, 2);
+      opened.help(earlyChoice);
+      const { session, state, help, tries } = leavesBy === 'a reload' ? await page(ANIMATED_TEXT, 1) : opened;
+      const scores: (boolean | null)[][] = [];
+      const notes: string[] = [];
+      if (leavesBy === 'the answer') await session.jump(['answer'], true);
+      if (leavesBy === 'Back') await session.seekStop(1);
+      if (leavesBy === 'another lesson') await session.load(LESSON).then(() => session.load(read(ANIMATED_TEXT)));
+      await session.seekStop(3);
       await session.perform({ type: 'crash', nodes: [{ kind: 'id', id: victim }] });
       if (end === 'the goal') continue;
       await session.jump(['question'], true);
       help(choice);
       if (end === 'the choice') continue;
+      session.store.subscribe(() => {
+        scores.push(questionResults(state()).map(({ isRight }) => isRight));
+        notes.push(selectCountedTryNote(state()));
+      });
       await session.jump(['answer'], true);
-      const first = tries().find(({ stop }) => stop === 4)!;
-      const { result } = await markAnswer(engine, LESSON, solution, 'question', { ...first, moves: first.moves! });
-      await vi.waitFor(() => expect(selectIsAnswerRight(state())).not.toBeNull(), { interval: 5, timeout: 60_000 });
-      const shown = [selectIsAnswerRight(state()), questionResults(state())[1]?.isRight];
-      expect(shown).toEqual([result === 'right', result === 'right']);
-      expect(selectCountedTryNote(state()).includes('In this run')).toBe(!first.moves![0]!.endsWith(victim));
+      const answers = [2, 4].map((number) => tries().find(({ stop }) => stop === number)!);
+      const marks = await Promise.all(
+        answers.map((first) => markAnswer(engine, lesson, solution, 'question', { ...first, moves: first.moves! })),
+      );
+      const graded = marks.map(({ result }) => result === 'right');
+      await eventually(() => expect([...scores.at(-1)!, selectIsAnswerRight(state())]).not.toContain(null));
+      expect([scores.at(-1), selectIsAnswerRight(state())]).toEqual([graded, graded[1]]);
+      // On the way, a verdict may be missing, but it's never another one.
+      for (const score of scores) expect(score.map((isRight, task) => isRight ?? graded[task])).toEqual(graded);
+      const isOtherRun = !answers[1]!.moves![0]!.endsWith(victim);
+      for (const said of [notes.join(), notes.at(-1)!]) expect(said.includes('In this run')).toBe(isOtherRun);
     }
   });
-  await fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 25 });
+});
+
+it('repeats an answer only when the reader comes back to its question', async () => {
+  const { session, state, help } = await page(ANIMATED_TEXT, 2);
+  const { step, now } = state().world!;
+  help(0);
+  expect(selectCountedTryNote(state())).toBe('');
+  await session.seek({ tick: now + 90 });
+  expect(selectCountedTryNote(state())).toBe('');
+  await session.seek({ step });
+  expect(selectCountedTryNote(state())).toContain('You answered “One”.');
+});
+
+it('needs no grader for an answer whose branch has the moves of a later goal', async () => {
+  const { session, state, help } = await page(ANIMATED_TEXT, 4, false, { ...engine, trial: async () => 'No worker.' });
+  await session.seekStop(2);
+  help(0);
+  await session.jump(['answer'], true);
+  expect([selectIsAnswerRight(state()), selectCountedTryNote(state())]).toEqual([true, '']);
+});
+
+it('announces no answer until the stored tries have been read', async () => {
+  (await page(LESSON_TEXT, 2)).help(0);
+  const { session, state } = testSession();
+  await session.load(LESSON, { cursor: { stop: 2 } });
+  await session.jump(['answer'], true);
+  const said = (): string => lessonTexts(state(), state().world!).join('');
+  expect(said()).toBe('');
+  watchFirstTries(session.store, engine);
+  expect(said()).toMatch(/^Right!/);
+});
+
+it('gives no verdict while the grader is slow or has failed, and asks again later', async () => {
+  const earlier = await page(LESSON_TEXT, 3);
+  await earlier.session.perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n3' }] });
+  await earlier.session.jump(['question'], true);
+  earlier.help(0);
+  let fail = (_message: string): void => {};
+  const reply = new Promise<string>((resolve) => {
+    fail = resolve;
+  });
+  const trial = vi.fn(engine.trial).mockReturnValueOnce(reply);
+  const { session, state } = await page(LESSON_TEXT, 4, false, { ...engine, trial });
+  const shown = () => [
+    selectIsAnswerRight(state()),
+    questionResults(state())[1]?.isRight,
+    selectCountedTryNote(state()),
+  ];
+  await session.jump(['answer'], true);
+  expect(shown()).toEqual([null, null, '']);
+  fail('No worker.');
+  await eventually(() => expect(shown()).toEqual([null, null, expect.stringContaining('couldn’t be checked')]));
+  await session.seekStop(4);
+  await session.jump(['answer'], true);
+  await eventually(() => expect(shown()).toEqual([true, true, expect.stringContaining('In this run')]));
+});
+
+it('scores an answer that was left in the editor’s preview', async () => {
+  const { session, state, help } = await page(ANIMATED_TEXT, 2, true);
+  help(0);
+  await session.seekStop(3);
+  await eventually(() => expect(questionResults(state())[0]?.isRight).not.toBeNull());
+  expect([questionResults(state())[0]?.isRight, stored.size]).toEqual([true, 0]);
+});
+
+it('ticks a test whose verdicts come after the reader has opened another lesson', async () => {
+  const { text } = buildQuiz('logs', 7, QUIZ_EDITIONS[0]!);
+  let release = (): void => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const trial: LessonEngine['trial'] = (...request) => held.then(() => engine.trial(...request));
+  const { session, help } = await page(text, 1, false, { ...engine, trial });
+  for (const stop of [1, 2, 3]) {
+    await session.seekStop(stop);
+    help((await findRightChoice(engine, read(text), [], { stop, moves: [] }))! - 1);
+  }
+  await session.jump(['answer'], true);
+  await session.load(LESSON);
+  expect(readLessonProgress().finished).toEqual([]);
+  release();
+  await eventually(() => expect(readLessonProgress().finished).toEqual(['quiz-logs']));
 });
 
 it('doesn’t carry a choice into another lesson, and stores nothing of a preview', async () => {

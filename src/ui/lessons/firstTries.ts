@@ -7,7 +7,9 @@ import { countStops, type LessonTask, lessonTasks } from '../../model/scenario/d
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
+import { isLoadFailure } from '../session/loadFailure.ts';
 import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
+import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
 import { selectRewoundFrom, stateAtStop } from './rewind.ts';
@@ -15,12 +17,15 @@ import { currentLessonId } from './route.ts';
 
 export type OpenLesson = Pick<PageState, 'preset' | 'scenario' | 'isPreview'>;
 
-/** Whether the open run can be handed in: a test, a lecturer's lesson, or a built-in lesson from a link for students. */
-export function isHomework(open: OpenLesson): boolean {
-  if (open.isPreview || isForLecture(open.scenario) || countStops(open.scenario.script) === 0) return false;
+/** Whether the lesson ends on a score: a test, a lecturer's lesson, or a built-in lesson from a link for students. */
+function hasScore(open: OpenLesson): boolean {
   const id = currentLessonId(open);
   return id === null || chapterOfQuiz(id) !== undefined || isForStudents(open.scenario);
 }
+
+/** Whether the open run can be handed in. */
+export const isHomework = (open: OpenLesson): boolean =>
+  !open.isPreview && !isForLecture(open.scenario) && countStops(open.scenario.script) > 0 && hasScore(open);
 
 /** The attempts at all other lessons, such as the editor's preview. They last until the lesson is loaded again. */
 const unsaved = new WeakMap<Scenario['script'], Attempt>();
@@ -39,10 +44,14 @@ const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.
 const isOfOtherRun = (first: FirstTry, moves: FirstTry['moves']): boolean =>
   first.moves !== null && !isEqual(first.moves, moves);
 
-const printedMoves = (state: PageState): string[] =>
-  selectUserCommands(state)
-    .filter(({ tick }) => tick <= (state.world?.now ?? 0))
+/** Returns the moves until now, or until the question shown was asked. The branch may also have those of later goals. */
+function printedMoves(state: PageState): string[] {
+  const stop = state.world?.director.stop;
+  const until = stop?.action.do === 'question' ? stop.at : (state.world?.now ?? 0);
+  return selectUserCommands(state)
+    .filter(({ tick }) => tick <= until)
     .map(printUserCommand);
+}
 
 /** Adds to the try at this stop. What it already has stays. Returns the result. */
 export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
@@ -75,7 +84,7 @@ function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null
   return stop.right === null ? null : { stop: stop.number, moves: null, ...right };
 }
 
-function findFirstTry(state: PageState): CountedTry | null {
+function findFirstTry(state: PageState, isNew: boolean): CountedTry | null {
   const stop = state.world?.director.stop;
   const first = stop && stop.action.do !== 'stop' && tryAt(attemptAt(state), stop.number);
   if (!first) return null;
@@ -83,29 +92,63 @@ function findFirstTry(state: PageState): CountedTry | null {
   const shownRight = isOfOtherRun(first, printedMoves(state)) ? null : stop.right;
   return {
     isGivenUp: first.moves === null,
+    isNew,
     choice: first.choice === undefined ? null : first.choice - 1,
     right: first.right === undefined ? shownRight : first.right - 1,
   };
 }
 
-/** Records the right choice for an answer whose own run was left before it showed that. It's found as the grader does it. */
-async function recordGradersVerdict(engine: LessonEngine, open: OpenLesson, first: FirstTry): Promise<void> {
-  const { findRightChoice, GradingError, solutionMoves } = await import('../../homework/marks.ts');
-  const { scenario } = open;
-  const answer = { stop: first.stop, moves: first.moves ?? [] };
+/**
+ * Returns the answers that have no verdict, although the run shown has got to their reveal or past it. The others must
+ * stay open, so that a test that is opened again goes on with them.
+ */
+function answersToCheck(state: PageState): FirstTry[] {
+  const shown = state.world?.director.stop;
+  if (!shown || !hasScore(state)) return [];
+  const lastRevealed = shown.right === null ? shown.number - 1 : shown.number;
+  return attemptAt(state).tries.filter((first) => first.stop <= lastRevealed && isTryRight(first) === null);
+}
+
+/** Finds the right choices as the grader does, and records them. After a failure, the remaining answers have no verdict. */
+async function recordGradersVerdicts(
+  engine: LessonEngine,
+  open: OpenLesson,
+  answers: readonly FirstTry[],
+): Promise<void> {
+  const grader = await import('../../homework/marks.ts').catch((error: unknown) => {
+    if (!isLoadFailure(error)) throw error;
+  });
+  if (!grader) return;
   try {
-    const right = await findRightChoice(engine, scenario, await solutionMoves(engine, scenario), answer);
-    if (right !== null) recordTry(open, { ...first, right });
+    const solution = await grader.solutionMoves(engine, open.scenario);
+    for (const first of answers) {
+      const answer = { stop: first.stop, moves: first.moves ?? [] };
+      const right = await grader.findRightChoice(engine, open.scenario, solution, answer);
+      if (right !== null) recordTry(open, { ...first, right });
+    }
   } catch (error) {
-    // The page then gives no verdict, and tries again at the reader's next visit to this answer.
-    if (!(error instanceof GradingError)) throw error;
+    if (!(error instanceof grader.GradingError)) throw error;
   }
 }
+
+/** Gives a test the tick that its last stop couldn't give, because a verdict came later. */
+function tickIfPassed(open: OpenLesson): void {
+  const id = currentLessonId(open);
+  if (id !== null && chapterOfQuiz(id) && isQuizPassed(questionResults(open)))
+    saveLessonProgress({ ...readLessonProgress(), finished: [id] });
+}
+
+const hasLeftOrGoneBack = (before: PageState, state: PageState): boolean =>
+  state.step < before.step || state.world?.director.stop?.number !== before.world?.director.stop?.number;
 
 /** A choice counts from the click on, because the run then shows what happens. */
 export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
   /** The furthest stop that each branch has shown. A jump past a goal puts its solution on the branch. */
   const furthest = new Map<number, number>();
+  /** The stops of the open lesson whose answers the grader is checking. */
+  let checking = new Set<number>();
+  /** The `isNew` of the try at the stop shown. */
+  let isNew = false;
 
   function record(state: PageState): void {
     const stop = state.world?.director.stop?.number ?? 0;
@@ -113,6 +156,7 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
     if (!state.hasArrived || selectRewoundFrom(state)) return;
     const isQuestion = state.world?.director.stop?.action.do === 'question';
     const seen = seenTry(state, furthest.get(state.branch) !== stop);
+    if (seen && !tryAt(attemptAt(state), stop)) isNew = true;
     const first = seen ? recordTry(state, seen) : isQuestion && tryAt(attemptAt(state), stop);
     if (!first || !isQuestion || !isHomework(state)) return;
     // The page shows the choice that counts, also after a reload or a second click.
@@ -121,35 +165,64 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
     if (lessonHelp.stop !== stop || lessonHelp.choice !== choice) {
       const hasPickedAgain = lessonHelp.stop === stop && lessonHelp.choice !== null;
       store.setState({ lessonHelp: { stop, choice, hints: 0, ...(hasPickedAgain && { hasPickedAgain }) } });
-    } else if (first.right === undefined && seen?.right !== undefined) {
-      void recordGradersVerdict(engine, state, first).then(showFirstTry);
+    }
+  }
+
+  /** Asks the grader for the missing verdicts. If that fails, the next stop asks again. */
+  async function checkAnswers(state: PageState): Promise<void> {
+    const stops = checking;
+    const answers = state.hasArrived ? answersToCheck(state).filter(({ stop }) => !stops.has(stop)) : [];
+    if (answers.length === 0) return;
+    for (const { stop } of answers) stops.add(stop);
+    store.setState({ triesStatus: 'checking' });
+    try {
+      await recordGradersVerdicts(engine, state, answers);
+      tickIfPassed(state);
+    } finally {
+      for (const { stop } of answers) stops.delete(stop);
+      showFirstTry();
+      const hasFailed = answersToCheck(stateAtStop(store.getState())).length > 0;
+      if (checking.size === 0) store.setState({ triesStatus: hasFailed ? 'failed' : 'read' });
     }
   }
 
   function showFirstTry(): void {
-    const firstTry = findFirstTry(stateAtStop(store.getState()));
+    const firstTry = findFirstTry(stateAtStop(store.getState()), isNew);
     if (!isEqual(firstTry, store.getState().firstTry)) store.setState({ firstTry });
   }
 
   function update(): void {
     record(store.getState());
+    void checkAnswers(stateAtStop(store.getState()));
     showFirstTry();
   }
 
   update();
+  if (checking.size === 0) store.setState({ triesStatus: 'read' });
   store.subscribe((state, before) => {
     const isOtherLesson = state.scenario.script !== before.scenario.script;
-    if (isOtherLesson) furthest.clear();
+    if (isOtherLesson) {
+      furthest.clear();
+      checking = new Set();
+    }
+    const hasLeftTry = isOtherLesson || hasLeftOrGoneBack(stateAtStop(before), stateAtStop(state));
+    if (hasLeftTry) isNew = false;
     // A choice in the lesson before must not count in this one.
     if (isOtherLesson && !state.isPreview && state.lessonHelp !== NO_LESSON_HELP)
       return store.setState({ lessonHelp: NO_LESSON_HELP });
     const parts = (one: PageState) => [one.world?.director.stop, one.lessonHelp, one.hasArrived, one.rewoundFrom];
-    if (parts(state).some((part, i) => part !== parts(before)[i])) update();
+    if ((hasLeftTry && state.firstTry?.isNew) || parts(state).some((part, i) => part !== parts(before)[i])) update();
   });
 }
 
 export interface QuestionResult extends LessonTask {
-  readonly isRight: boolean;
+  /** Null for an answer whose verdict isn't known. */
+  readonly isRight: boolean | null;
+}
+
+function isTryRight(first: FirstTry | undefined): boolean | null {
+  if (first?.choice === undefined) return false;
+  return first.right === undefined ? null : first.choice === first.right;
 }
 
 /** Returns one result for each question. A skipped question counts as wrong. */
@@ -157,10 +230,7 @@ export function questionResults(open: OpenLesson): readonly QuestionResult[] {
   const attempt = attemptAt(open);
   return lessonTasks(open.scenario.script)
     .filter(({ kind }) => kind === 'question')
-    .map((task) => {
-      const { choice, right } = tryAt(attempt, task.stop) ?? {};
-      return { ...task, isRight: choice !== undefined && choice === right };
-    });
+    .map((task) => ({ ...task, isRight: isTryRight(tryAt(attempt, task.stop)) }));
 }
 
 /** Counts the questions that the reader has answered, right or wrong, or the goals that they have reached. */
@@ -173,7 +243,7 @@ export function countDone(open: OpenLesson, kind: LessonTask['kind']): { readonl
 /** All answers must be right. Quizzes are short, so guessing could reach a lower score. */
 export const isQuizPassed = (results: readonly QuestionResult[]): boolean => results.every(({ isRight }) => isRight);
 
-/** Returns the questions whose answer the reader hasn't seen yet, and the goals that they have neither reached nor given up. */
+/** Returns the questions whose right choice isn't recorded yet, and the goals that are neither reached nor given up. */
 export function openTasks(open: OpenLesson): readonly LessonTask[] {
   const attempt = attemptAt(open);
   return lessonTasks(open.scenario.script).filter(({ kind, stop }) =>

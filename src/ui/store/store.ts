@@ -110,10 +110,18 @@ export interface LessonHelp {
 /** The reader's first try at a question or goal. Choices are 0-based indexes. */
 export interface CountedTry {
   readonly isGivenUp: boolean;
+  /** The reader has just made this try, and has neither left its stop nor gone back since. */
+  readonly isNew: boolean;
   readonly choice: number | null;
   /** The right choice in the run in which the reader chose, which can differ from the run shown. Null until it's known. */
   readonly right: number | null;
 }
+
+/**
+ * What the page knows of the reader's first tries. unread: nothing yet. read: what is stored. checking: the grader is
+ * looking for missing verdicts. failed: it couldn't find them all.
+ */
+export type TriesStatus = 'unread' | 'read' | 'checking' | 'failed';
 
 export const NO_LESSON_HELP: LessonHelp = { stop: 0, choice: null, hints: 0 };
 
@@ -220,6 +228,7 @@ export interface PageState extends RunStory {
   readonly lessonHelp: LessonHelp;
   /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
   readonly firstTry: CountedTry | null;
+  readonly triesStatus: TriesStatus;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
   readonly rewoundFrom: {
     readonly world: World;
@@ -306,6 +315,7 @@ export const createPageStore = () =>
         testTab: 'labs',
         lessonHelp: NO_LESSON_HELP,
         firstTry: null,
+        triesStatus: 'unread',
         rewoundFrom: null,
         draft: null,
         texts: NO_TEXTS,

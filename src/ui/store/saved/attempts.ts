@@ -9,7 +9,7 @@ const FirstTrySchema = v.looseObject({
   stop: v.number(),
   /** The reader's choice, from 1. */
   choice: v.optional(v.number()),
-  /** The right choice, once the run has shown it. */
+  /** The right choice, once the reader has seen its reveal or gone past it. */
   right: v.optional(v.number()),
   /** All moves until then. null: the reader has let the page show the answer or the solution. */
   moves: v.nullable(v.array(v.string())),

@@ -9,9 +9,9 @@ import { choiceText, scenarioText } from '../../../translations/scenarioText.ts'
 import { t } from '../../../translations/translate.ts';
 import { announce } from '../../announcer/announce.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
-import { selectRightChoice } from '../../lessons/countedTry.ts';
+import { selectCountedTry, selectRightChoice } from '../../lessons/countedTry.ts';
 import { answerQuestion } from '../../lessons/lessonControl.ts';
-import { isHintSkipped, selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { isHintSkipped, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
 import { arrowSteps } from '../../lessons/sideArrows.ts';
 import { selectIsPresenting } from '../../store/selectors.ts';
@@ -31,7 +31,7 @@ export function QuestionChoices({ stop, question, choices }: ChoicesProps) {
   const right = usePageAtStop(selectRightChoice);
   const isOpen = stop.right === null;
   // A green tick would look like a point.
-  const isGivenUp = usePageAtStop(selectIsGraded) && picked === null;
+  const isGivenUp = usePageAtStop(selectCountedTry)?.isGivenUp;
   const reason = useScrollToNewest<HTMLLIElement>(right);
   return (
     <ul

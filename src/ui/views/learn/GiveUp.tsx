@@ -9,7 +9,8 @@ export function GiveUp({ isQuestion }: { readonly isQuestion: boolean }) {
   const isHeldBack = usePageAtStop(selectIsHeldBack);
   const first = usePage(({ firstTry }) => firstTry);
   const note = usePageAtStop(selectCountedTryNote);
-  if (!isHeldBack && !note) return null;
+  const isUnread = usePage(({ triesStatus }) => triesStatus === 'unread');
+  if (isUnread || (!isHeldBack && !note)) return null;
   const showLabel = isQuestion ? t`Show the answer` : t`Show me`;
   const giveUpLabel = isQuestion ? t`Give up and see the answer (0 points)` : t`Give up and see a solution (0 points)`;
   return (

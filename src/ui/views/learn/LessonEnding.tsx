@@ -1,6 +1,6 @@
 // The screen after a lesson's last step: a quiz score, the end of a learning path, or the end of a custom lesson.
-import { ArrowLeft, ArrowRight, Check, X } from 'lucide-react';
-import { type ReactNode, useEffect, useRef } from 'react';
+import { ArrowLeft, ArrowRight, Check, Ellipsis, X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { LearningPath } from '../../../content/lessons/lesson.ts';
 import { chapterOfQuiz, LESSONS, MAIN_PATH, PATHS } from '../../../content/lessons/lessons.ts';
 import { namedQuiz } from '../../../links/namedQuiz.ts';
@@ -67,7 +67,7 @@ function TwoWaysOn() {
 }
 
 function Score({ id, open }: { readonly id: string; readonly open: OpenLesson }) {
-  const results = questionResults(open);
+  const { results, noScore } = useResults(open);
   const chapter = chapterOfQuiz(id);
   const quiz =
     chapter && namedQuiz(chapter, { seed: open.scenario.setup.seed, revision: lessonRevision(open.scenario) });
@@ -76,10 +76,11 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     .map((result, i) => ({ ...result, lesson: quiz?.lessons[i] }))
     .sort((a, b) => Number(a.isRight) - Number(b.isRight));
   const hasPassed = isQuizPassed(results);
+  const verdict = hasPassed ? t`Passed` : t`Not passed yet`;
   const buttons = (
     <>
       <Button
-        className={hasPassed ? '' : 'solid'}
+        className={hasPassed || noScore ? '' : 'solid'}
         onClick={() => void openLesson(id)}
       >{t`Try again [as a test]`}</Button>
       <Button className={hasPassed ? 'solid' : ''} onClick={() => void goForward()}>
@@ -88,7 +89,7 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     </>
   );
   return (
-    <Frame kind={hasPassed ? t`Passed` : t`Not passed yet`} headline={scoreText(results)} buttons={buttons}>
+    <Frame kind={noScore ? t`The end` : verdict} headline={noScore ?? scoreText(results)} buttons={buttons}>
       <p className="lesson-note">
         {sentences(
           hasPassed ? t`You’ve earned the tick.` : t`Get all answers right to finish this quiz.`,
@@ -105,6 +106,16 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
 
 const handIn = () => openDialog('handIn');
 
+/** Follows the questions' results. While a verdict is missing, `noScore` is the text that stands in for the score. */
+function useResults(open: OpenLesson): { results: readonly QuestionResult[]; noScore: string | null } {
+  const status = usePage(({ triesStatus }) => triesStatus);
+  const results = questionResults(open);
+  if (results.every(({ isRight }) => isRight !== null)) return { results, noScore: null };
+  const noScore =
+    status === 'failed' ? t`Some answers couldn’t be checked here, but they still count.` : t`Checking your answers…`;
+  return { results, noScore };
+}
+
 function scoreText(marks: readonly QuestionResult[]): string {
   const right = marks.filter(({ isRight }) => isRight).length;
   return t`${right} of ${marks.length} right`;
@@ -120,15 +131,20 @@ function AnswerResults({ results }: { readonly results: readonly ListedResult[] 
     <ol className="marks">
       {results.map(({ stop, text, isRight, lesson }) => (
         <li key={stop} className={isRight ? 'right' : ''}>
-          {isRight ? <Check aria-label={t`Right [as correct]`} /> : <X aria-label={t`Not right`} />}{' '}
+          <Mark isRight={isRight} />{' '}
           <div>
             <p className="marks-question">{scenarioText(text)}</p>
-            {!isRight && <ReadAgain id={lesson} />}
+            {isRight === false && <ReadAgain id={lesson} />}
           </div>
         </li>
       ))}
     </ol>
   );
+}
+
+function Mark({ isRight }: Pick<QuestionResult, 'isRight'>): ReactNode {
+  if (isRight === null) return <Ellipsis aria-label={t`Not checked yet`} />;
+  return isRight ? <Check aria-label={t`Right [as correct]`} /> : <X aria-label={t`Not right`} />;
 }
 
 function ReadAgain({ id }: { readonly id: string | undefined }) {
@@ -187,7 +203,7 @@ const areaLink = (id: AreaId) => (label: ReactNode) => (
 /** The last screen of a lesson that a user wrote, or gave to students. */
 function LessonEnd({ open }: { readonly open: OpenLesson }) {
   const { scenario } = open;
-  const results = questionResults(open);
+  const { results, noScore } = useResults(open);
   const hasQuestions = results.length > 0;
   const goals = countDone(open, 'goal');
   const canHandIn = isHomework(open) && lessonTasks(scenario.script).length > 0;
@@ -203,7 +219,7 @@ function LessonEnd({ open }: { readonly open: OpenLesson }) {
   return (
     <Frame
       kind={t`The end`}
-      headline={hasQuestions ? t`Questions: ${scoreText(results)}` : scenarioText(scenario.title)}
+      headline={noScore ?? (hasQuestions ? t`Questions: ${scoreText(results)}` : scenarioText(scenario.title))}
       buttons={buttons}
     >
       {hasQuestions && <AnswerResults results={results} />}
@@ -270,6 +286,9 @@ interface FrameProps {
 /** Has the same layout as a lesson step. The headline takes the focus, because the clicked button is gone. */
 function Frame({ kind, headline, buttons, children }: FrameProps) {
   useAnnouncement(kind);
+  // A screen reader reads the first headline with the focus, but would miss a score that comes later.
+  const [firstHeadline] = useState(headline);
+  useAnnouncement(headline !== firstHeadline && headline);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The page around an iframe keeps its focus.

@@ -15,7 +15,7 @@ import { focusSource } from '../../browser/focusSource.ts';
 import { releaseFocus } from '../../browser/keepFocus.ts';
 import { useSize } from '../../browser/useSize.ts';
 import { lazyView } from '../../lazy/lazyView.ts';
-import { selectCountedTry, selectFirstAnswerVerdict, selectIsAnswerRight } from '../../lessons/countedTry.ts';
+import { selectCountedTry, selectIsAnswerRight, selectRightChoice, tryLabel } from '../../lessons/countedTry.ts';
 import { useTouchWording } from '../../lessons/deviceWords.ts';
 import { goalReachedDifferently } from '../../lessons/goalSolution.ts';
 import {
@@ -28,7 +28,7 @@ import {
 } from '../../lessons/lesson.ts';
 import { useLessonAttempt } from '../../lessons/lessonAttempt.ts';
 import { pressGoalButton } from '../../lessons/lessonControl.ts';
-import { selectHasGivenUpGoal, selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { selectIsGraded, selectLessonHelp } from '../../lessons/lessonHelp.ts';
 import { isPlainPicture } from '../../lessons/plainPicture.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from '../../lessons/replay.ts';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -41,7 +41,6 @@ import {
   selectScenario,
   selectUserCommands,
 } from '../../store/selectors.ts';
-import type { PageState } from '../../store/store.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CaptionsEnded } from '../../widgets/CaptionsEnded.tsx';
 import { LoadingCover } from '../../widgets/LoadingCover.tsx';
@@ -121,7 +120,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
   const hasBroken = phase === 'reached' && !playing && goal?.reach.some(({ kind }) => kind === 'violation');
   const isMissed = phase === 'act' && isOffTrack && !isInPuzzle && world.step > (stop?.step ?? 0);
   const hasHadTry = usePageAtStop(selectCountedTry) !== null;
-  const isAnswerRight = usePageAtStop(selectIsAnswerRight);
+  const hasMissedAnswer = usePageAtStop((page) => selectRightChoice(page) !== null && !selectIsAnswerRight(page));
   useAnnouncement(
     isMissed &&
       (hasHadTry
@@ -212,7 +211,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
         {showsStory && (
           <StoryButton
             isOpen={isStoryOpen}
-            isNeeded={phase === 'answered' && !playing && !isAnswerRight}
+            isNeeded={phase === 'answered' && !playing && hasMissedAnswer}
             onToggle={() => setStoryOpenAt(isStoryOpen ? null : textKey)}
           />
         )}
@@ -226,21 +225,6 @@ function commandCount(solution: readonly SolutionStep[], world: World): number {
   const isForMany = ({ command }: SolutionStep) =>
     'nodes' in command && command.nodes?.some(({ kind }) => kind === 'servers' || kind === 'of');
   return solution.some(isForMany) ? serversOf(world).length : solution.length;
-}
-
-/** Returns the label for what the reader has done with a task, or null if the phase's own label applies. */
-function tryLabel(page: PageState, phase: LessonPhase): string | null {
-  if (phase === 'reached') return selectHasGivenUpGoal(page) ? t`Given up` : null;
-  if (phase === 'answered') {
-    if (selectLessonHelp(page).choice === null) return selectIsGraded(page) ? t`Given up` : null;
-    // The label gives the verdict, because the user's choice may be scrolled out of view on a small screen.
-    const isRight = selectIsAnswerRight(page);
-    return isRight === null ? null : (selectFirstAnswerVerdict(page) ?? (isRight ? t`Right!` : t`Not quite`));
-  }
-  const first = selectCountedTry(page);
-  if (!first || (phase !== 'ask' && phase !== 'act')) return null;
-  if (first.isGivenUp) return t`Given up`;
-  return phase === 'ask' ? t`Answered [as a question]` : t`Already done`;
 }
 
 function phaseLabel({ phase, isOver }: LessonState, playing: boolean): string {
