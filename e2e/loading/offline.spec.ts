@@ -37,6 +37,10 @@ test('opens, and answers a first question, without a network once it has been vi
   await expect(page.locator('.moment-picture :is([data-node], [data-entry])').first()).toBeVisible();
   await page.goto(`${named(baseURL)}en/question-split-brain.html`);
   await expect(page.locator('.answer [data-node]').first()).toBeVisible();
+  // A teacher's own file isn't replaced by the built-in lesson of that name.
+  const other = await context.newPage();
+  await expect(other.goto(`${named(baseURL)}week1/lesson-terms.html`)).rejects.toThrow('net::ERR_');
+  await other.close();
 });
 
 test('keeps a book once it has been read, and not before', async ({ playground, baseURL, context }) => {

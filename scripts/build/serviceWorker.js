@@ -50,7 +50,10 @@ async function replaceOldCaches() {
  */
 function substituteFor({ pathname, searchParams, hash }) {
   if (/\/data\/[\w-]+\.json$/.test(pathname)) return new Response('{}');
-  const [, language, kind, id] = /([\w-]+)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(pathname) ?? [];
+  // Only a language's folder has these pages. Elsewhere, `lesson-1.html` is a file that a teacher has uploaded.
+  const path = pathname.slice(new URL(scope).pathname.length);
+  const [, language, kind, id] =
+    /^([a-z]{2}(?:-[A-Za-z]\w+)?)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(path) ?? [];
   if (!id) return null;
   if (!searchParams.has('lang')) searchParams.set('lang', language);
   return Response.redirect(
