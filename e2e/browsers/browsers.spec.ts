@@ -9,6 +9,7 @@ import { ELECTED, endOf, fingerprintOf, momentAfter, presetAt } from '../support
 import { type StaticHost, startHost } from '../support/staticHost.ts';
 import { engineAddress, fingerprintAfter, startEngine } from './builtEngine.ts';
 import type { Driver } from './driver.ts';
+import { homeworkFileChecks } from './homeworkFile.ts';
 import { startWithPuppeteer } from './puppeteerDriver.ts';
 import { type Visitor, visitorOn } from './visitor.ts';
 import { startWebKit } from './webkitDriver.ts';
@@ -281,7 +282,7 @@ for (const { name, variable, path, start } of BROWSERS) {
 
     const checks = Object.entries({ ...IN_ALL, ...(name !== 'Chromium' && BESIDE_CHROMIUM) });
     const sample = checks.filter(([title], i) => isInSample(name, title, i));
-    for (const [title, check] of byBreadth({ sample, full: checks })) {
+    for (const [title, check] of [...byBreadth({ sample, full: checks }), ...homeworkFileChecks(name)]) {
       test(title, async ({ baseURL }) => {
         const visitor = visitorOn(driver, String(baseURL));
         await check(visitor);

@@ -8,6 +8,8 @@ export const VIEWPORT = { width: 1280, height: 720 } as const;
 export interface Driver {
   /** Loads an address anew, also if it differs from the last one only behind the `#`. */
   open(url: string): Promise<void>;
+  /** Until the next `open`, `evaluate` runs in the page's first iframe. For clicks, that must be at the top left. */
+  enterFrame(): Promise<void>;
   /** Runs a function in the page and waits for its result. Both the argument and the result must survive JSON. */
   evaluate<A, R>(inPage: (argument: A) => R | Promise<R>, argument: A): Promise<R>;
   clickAt(x: number, y: number): Promise<void>;

@@ -13,12 +13,17 @@ export async function startWithPuppeteer(name: 'chrome' | 'firefox', executableP
     extraPrefsFirefox: { 'ui.prefersReducedMotion': 1 },
   });
   const page = await browser.newPage();
+  let frame = page.mainFrame();
   return {
     async open(url) {
       await page.goto('about:blank');
       await page.goto(url);
+      frame = page.mainFrame();
     },
-    evaluate: (inPage, argument) => page.evaluate(`(${inPage})(${JSON.stringify(argument)})`) as Promise<never>,
+    async enterFrame() {
+      frame = await page.waitForFrame((candidate) => candidate.parentFrame() !== null);
+    },
+    evaluate: (inPage, argument) => frame.evaluate(`(${inPage})(${JSON.stringify(argument)})`) as Promise<never>,
     clickAt: (x, y) => page.mouse.click(x, y),
     type: (text) => page.keyboard.type(text),
     screenshot: () => page.screenshot({ encoding: 'base64' }),

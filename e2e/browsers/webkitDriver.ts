@@ -91,6 +91,7 @@ function driverOn(send: Send, stop: () => Promise<void>): Driver {
       await send('POST', '/url', { url: 'about:blank' });
       await send('POST', '/url', { url });
     },
+    enterFrame: () => send('POST', '/frame', { id: 0 }),
     evaluate: (inPage, argument) =>
       send('POST', '/execute/sync', { script: `return (${inPage})(${JSON.stringify(argument)})`, args: [] }),
     clickAt: (x, y) =>

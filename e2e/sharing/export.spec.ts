@@ -96,6 +96,8 @@ test('a lesson is saved as one file that needs no network', async ({ playground,
   );
   await away.page.getByRole('button', { name: 'Show the answer' }).click();
   await expect(away.page.getByLabel('Right')).toBeVisible();
+  await away.page.getByRole('button', { name: 'Share this moment' }).click();
+  await expect(away.page.getByRole('dialog')).toContainText('it works only on this computer');
   expect(away.complaints).toEqual([]);
   await context.close();
 });

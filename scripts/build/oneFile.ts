@@ -1,5 +1,5 @@
-// The whole page as one HTML file, `offline.html`: for places without a network. It opens from a disk, so every file of the page
-// has to be inside of it. The share dialog writes the moment to show into `data-moment`.
+// The whole page as one HTML file, `offline.html`: it opens from a disk or alone on a server, so every file of the page
+// has to be inside of it. The share dialog writes the moment to show into `data-moment` (src/ui/store/singleFile.ts).
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -9,9 +9,6 @@ import { NOTICES_FILE } from '../../src/links/noticesFile.ts';
 import { startFailureHtml } from '../../src/site/startFailure.ts';
 import { firstScenario } from './firstScenario.ts';
 import { startFailureScript } from './firstVisit.ts';
-
-/** Runs before the page starts: copies `data-moment` to the URL's fragment if the fragment is empty. */
-const MOMENT = `if (location.hash === '') location.hash = document.documentElement.dataset.moment ?? '';`;
 
 const dataUrl = (type: string, content: string | Uint8Array) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`;
@@ -63,9 +60,7 @@ async function buildFile(root: string, notices: string): Promise<string> {
     /new URL\([`"']([\w.-]+\.js)[`"'],import\.meta\.url\)\.href/g,
     (_, name) => JSON.stringify(dataUrl('text/javascript', fileNamed(files, name))),
   );
-  const scripts = [readFileSync(join(root, 'public', 'early.js'), 'utf8'), MOMENT, code, startFailureScript()].map(
-    inScript,
-  );
+  const scripts = [readFileSync(join(root, 'public', 'early.js'), 'utf8'), code, startFailureScript()].map(inScript);
   const icon = dataUrl('image/svg+xml', readFileSync(join(root, 'public', 'favicon.svg')));
   return `<!doctype html>
 <html lang="en" data-moment="">
@@ -82,7 +77,7 @@ async function buildFile(root: string, notices: string): Promise<string> {
 <div id="root"></div>
 ${startFailureHtml()}
 <script type="text/plain" id="${NOTICES_FILE}">${inScript(notices)}</script>
-${scripts.map((text, i) => `<script${i === 2 ? ' type="module"' : ''}>${text}</script>`).join('\n')}
+${scripts.map((text, i) => `<script${i === 1 ? ' type="module"' : ''}>${text}</script>`).join('\n')}
 </body>
 </html>
 `;

@@ -90,7 +90,7 @@ export const GUIDES: readonly Guide[] = [
   {
     id: 'offline',
     title: later`Use the page offline`,
-    about: later`The page works offline after your first visit. Share also saves a lesson as one HTML file.`,
+    about: later`The full site works offline after your first visit. There, Share also saves a lesson as one HTML file, which opens from a disk.`,
     wordings: later`offline | without internet or wifi | download a standalone HTML file | no connection | on a plane or train | airplane mode | PWA`,
     tool: 'embed',
   },

@@ -6,6 +6,8 @@ import type { Answer } from '../../faq/answer.ts';
 import { t } from '../../translations/translate.ts';
 import { noBreakBeforeUnits } from '../../wording/text/amounts.ts';
 import { isEmbedded } from '../store/embedded.ts';
+import { playgroundUrl } from '../store/saved/storage.ts';
+import { isSingleFile } from '../store/singleFile.ts';
 import './answerParts.css';
 
 export function AnswerText({ answer: { text, source } }: { readonly answer: Answer }): ReactNode {
@@ -16,28 +18,43 @@ export function AnswerText({ answer: { text, source } }: { readonly answer: Answ
   );
 }
 
+function openInPage(item: RelatedItem): void {
+  void import('../app/openTarget.ts').then(({ openTarget }) => openTarget(item));
+}
+
 /** A plain click stays in the page, which keeps the reader's run. */
 function follow(click: MouseEvent, item: RelatedItem): void {
   if (isEmbedded || click.ctrlKey || click.metaKey || click.shiftKey) return;
   click.preventDefault();
-  void import('../app/openTarget.ts').then(({ openTarget }) => openTarget(item));
+  openInPage(item);
 }
 
-export function AnswerLinks({ answer: { links } }: { readonly answer: Answer }): ReactNode {
+/** Whether a relative URL leads to its target. The single file can't choose its path or query. */
+const isLinkable = (url: string): boolean => !isSingleFile || url.startsWith('#');
+
+export function AnswerLinks({ answer }: { readonly answer: Answer }): ReactNode {
+  // An embed opens its targets in a new tab, which needs a link.
+  const links = answer.links.filter(({ url }) => !isEmbedded || isLinkable(url));
   if (links.length === 0) return null;
   return (
     <nav className="answer-links" aria-label={t`Go on with`}>
       {t`Next:`}{' '}
-      {links.map(({ title, url, item }) => (
-        <a
-          key={title}
-          href={isEmbedded ? `./${url}` : url}
-          target={isEmbedded ? '_blank' : undefined}
-          onClick={(click) => follow(click, item)}
-        >
-          {title}
-        </a>
-      ))}
+      {links.map(({ title, url, item }) =>
+        isLinkable(url) ? (
+          <a
+            key={title}
+            href={isEmbedded ? new URL(url, playgroundUrl()).href : url}
+            target={isEmbedded ? '_blank' : undefined}
+            onClick={(click) => follow(click, item)}
+          >
+            {title}
+          </a>
+        ) : (
+          <button key={title} type="button" className="text-button" onClick={() => openInPage(item)}>
+            {title}
+          </button>
+        ),
+      )}
     </nav>
   );
 }

@@ -10,6 +10,7 @@ import { notifyLoadFailure } from '../session/loadFailure.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { updateSaved } from '../store/saved/saved.ts';
 import { STORAGE_KEYS } from '../store/saved/storage.ts';
+import { hostQuery } from '../store/singleFile.ts';
 import { pageStore } from '../store/store.ts';
 
 export function initialLanguage(): Language {
@@ -34,6 +35,7 @@ function takeLanguageFromUrl(): string | null {
 }
 
 function setLanguageInUrl(tag: string): void {
+  if (hostQuery() !== '') return; // With another query, the host may refuse a reload.
   try {
     history.replaceState(history.state, '', urlWithLanguage(location.href, tag));
   } catch {

@@ -7,6 +7,7 @@ import { isReload } from '../firstVisit/reader.ts';
 import { type AreaId, isArea } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readStartArea, readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
+import { isSingleFile, savedLink } from '../store/singleFile.ts';
 import { pageStore } from '../store/store.ts';
 import { setSheet } from '../store/view.ts';
 import { openDefaultRun } from './openDefaultRun.ts';
@@ -21,10 +22,12 @@ function home(): AreaId {
   return isArea(named) ? named : readStartArea();
 }
 
-/** Returns the `?file=` token that `raft-playground open` puts in the URL, or null. */
-export const servedFileToken = (): string | null => new URLSearchParams(location.search).get('file');
+/** Returns the `?file=` token that `raft-playground open` puts in the URL, or null. It never serves the single file. */
+export const servedFileToken = (): string | null =>
+  isSingleFile ? null : new URLSearchParams(location.search).get('file');
 
-const linkInUrl = (): string | null => location.hash || linkOfStaticPage(location.pathname);
+const linkInUrl = (): string | null =>
+  location.hash || (isSingleFile ? savedLink : linkOfStaticPage(location.pathname));
 
 /** Like `openFromUrl`, but an answer that came with the page needs no code for links. */
 export async function openFirstUrl(): Promise<void> {

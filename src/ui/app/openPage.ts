@@ -6,6 +6,7 @@ import { isLoadFailure, notifyLoadFailure, OPENING_FAILURE } from '../session/lo
 import { isEmbedded } from '../store/embedded.ts';
 import { watchDraft } from '../store/saved/draft.ts';
 import { readPresentedArea, repairHistoryEntry, replaceUrlFragment } from '../store/saved/storage.ts';
+import { isSingleFile } from '../store/singleFile.ts';
 import { pageStore } from '../store/store.ts';
 import { setPresenting, showArea, watchPresentation } from '../store/view.ts';
 import { watchFileDrops } from './files/fileDrops.ts';
@@ -17,7 +18,8 @@ import { watchUnsavedWork } from './work/unsavedWork.ts';
 /** Calls `onShown` as soon as the store has what the address names. */
 export async function openPage(onShown: () => void): Promise<void> {
   repairHistoryEntry(navigationType() === 'reload');
-  if (origin === 'null') (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
+  if (isSingleFile || origin === 'null')
+    (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
   const frame = isEmbedded ? await import('./embed/embed.ts') : null;
   frame?.prepareFrame();
   watchPresentation();

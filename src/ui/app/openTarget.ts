@@ -17,6 +17,7 @@ import { openLesson } from '../lessons/openLesson.ts';
 import { notify } from '../session/notices.ts';
 import { findMoment, type MomentName } from '../sideRuns/moments.ts';
 import { selectIsRunVisible } from '../store/selectors.ts';
+import { isSingleFile } from '../store/singleFile.ts';
 import { pageStore } from '../store/store.ts';
 import { openDialog, setPresenting, showArea, writeScript } from '../store/view.ts';
 import { openArea, openTests } from './areas.ts';
@@ -46,8 +47,8 @@ export async function openTarget(target: Target): Promise<void> {
     return openArea('build');
   }
   if ('failure' in target) {
-    // The page on a failure is a static page, which a copy without a network doesn't have.
-    if (navigator.onLine && location.protocol !== 'file:') return void open(targetLink(target), '_blank');
+    // The page on a failure is a static page, which needs the network and the whole site.
+    if (navigator.onLine && !isSingleFile) return void open(targetLink(target), '_blank');
     const { bugs, lab = '' } = FAILURE_PAGES[target.failure];
     return openTarget(bugs[0] ? { bug: bugs[0] } : { lab });
   }

@@ -4,11 +4,13 @@ import { languageOfStaticPage } from '../../links/staticPages.ts';
 import { tryParseJson } from '../../model/base/tryParseJson.ts';
 import { type Language, pickLanguage } from '../../translations/languages.ts';
 import { placeInHistory, readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
+import { isSingleFile, savedLink } from '../store/singleFile.ts';
 
 /** The language that the page at this path opens in. */
 export function readerLanguage(path: string = location.pathname): Language {
   const saved = tryParseJson(readStorage(STORAGE_KEYS.preferences) ?? '') as { language?: unknown } | null | undefined;
-  const wishes = [languageInUrl(location.href), saved?.language, languageOfStaticPage(path), ...navigator.languages];
+  const pageLanguage = isSingleFile ? languageInUrl(savedLink ?? '') : languageOfStaticPage(path);
+  const wishes = [languageInUrl(location.href), saved?.language, pageLanguage, ...navigator.languages];
   return pickLanguage(wishes) ?? 'en';
 }
 

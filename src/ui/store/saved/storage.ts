@@ -1,6 +1,7 @@
 // The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/formats.md lists the keys. A
 // released key never changes.
 import { AREA_IDS, type AreaId } from '../areas.ts';
+import { hostQuery, savedLink } from '../singleFile.ts';
 
 /** A key in localStorage or sessionStorage. */
 export interface StorageKey {
@@ -8,8 +9,17 @@ export interface StorageKey {
   readonly where: 'localStorage' | 'sessionStorage';
 }
 
+/** The playground's address, without query and fragment. The page of a question or lesson names it in `<base>`. */
+const baseUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
+
+/** The address that a link to this copy of the playground has before its `#`. */
+export const playgroundUrl = (): string => baseUrl() + hostQuery();
+
+/** Each saved HTML file has its own keys in a tab, so that it never restores the lesson of another file on its host. */
+const SESSION_PREFIX = savedLink === null ? 'raft-playground.' : `raft-playground.${playgroundUrl()}#`;
+
 const localKey = (name: string): StorageKey => ({ key: `raft-playground.${name}`, where: 'localStorage' });
-const sessionKey = (name: string): StorageKey => ({ key: `raft-playground.${name}`, where: 'sessionStorage' });
+const sessionKey = (name: string): StorageKey => ({ key: SESSION_PREFIX + name, where: 'sessionStorage' });
 
 export const STORAGE_KEYS = {
   /** public/early.js reads the theme from this key before the page is drawn. */
@@ -72,7 +82,8 @@ export function readBrowserStorage({ key, where }: StorageKey): string | null {
 export function storedVisitKeys(): StorageKey[] {
   try {
     const keys = Array.from({ length: sessionStorage.length }, (_, index) => sessionStorage.key(index) ?? '');
-    const entries = keys.flatMap((key) => /^raft-playground\.visit\.(\d+)$/.exec(key)?.[1] ?? []).map(Number);
+    const names = keys.filter((key) => key.startsWith(SESSION_PREFIX)).map((key) => key.slice(SESSION_PREFIX.length));
+    const entries = names.flatMap((name) => /^visit\.(\d+)$/.exec(name)?.[1] ?? []).map(Number);
     const areas = AREA_IDS.map((id) => STORAGE_KEYS.left(id)).filter(({ key }) => keys.includes(key));
     return [...entries.toSorted((a, b) => a - b).map(STORAGE_KEYS.visit), ...areas];
   } catch {
@@ -142,10 +153,7 @@ export function repairHistoryEntry(isReload: boolean): void {
   if (isReload && historyEntryNumber() === null) markHistoryEntry(Number(unloaded), 'replaceState');
 }
 
-/** The playground's address, without query and fragment. The page of a question or lesson names it in `<base>`. */
-export const playgroundUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
-
-const plainUrl = (): string => playgroundUrl() + location.search;
+const plainUrl = (): string => baseUrl() + location.search;
 
 /** Stores a number in the current history entry, or pushes a new entry without the URL's fragment. */
 export function markHistoryEntry(entry: number, how: 'replaceState' | 'pushState', isFirst = false): void {

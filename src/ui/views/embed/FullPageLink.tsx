@@ -6,6 +6,7 @@ import { languageInUrl, urlWithLanguage } from '../../../links/linkLanguage.ts';
 import { t } from '../../../translations/translate.ts';
 import { showChartOfRun } from '../../actions/pageActions.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
+import { playgroundUrl } from '../../store/saved/storage.ts';
 import { replayedSheet } from '../../store/screen.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
@@ -38,7 +39,7 @@ export default function FullPageLink() {
       )}
       <a
         className="whole-page"
-        href={inSameLanguage('./')}
+        href={inSameLanguage(playgroundUrl())}
         target="_blank"
         rel="noopener"
         title={t`Open in Raft Playground`}

@@ -47,6 +47,9 @@ export function CopyLink({ url, finalUrl, children }: CopyLinkProps): ReactNode 
         </Button>
         {advice && <span className="muted">{advice}</span>}
       </div>
+      {url.startsWith('file:') && (
+        <p className="share-note">{t`This link opens a file on your disk, so it works only on this computer.`}</p>
+      )}
       {isBlocked && (
         <textarea
           ref={area}

@@ -5,6 +5,7 @@ import { currentLanguage, later, t, type Untranslated } from '../../../translati
 import type { ExportFormat } from '../../../wire/protocol.ts';
 import { backgroundEngine } from '../../app/pageSession.ts';
 import { withUserCommands } from '../../store/selectors.ts';
+import { isSingleFile } from '../../store/singleFile.ts';
 import type { PageState } from '../../store/store.ts';
 import { SaveRow, useFileSaver } from './Saving.tsx';
 
@@ -35,9 +36,10 @@ const hasOneGroup = (state: PageState) => {
 const FILES: readonly FileKind[] = [
   {
     label: later`HTML`,
-    about: later`This page with everything in it, for a place without a network`,
+    about: later`This page with everything in it, for a course site or a place without a network`,
     ending: '.html',
-    unavailable: isOwnRun,
+    unavailable: (state) =>
+      isSingleFile ? t`this page is itself one file, and only the full site saves another` : isOwnRun(state),
     make: offlinePage,
   },
   {

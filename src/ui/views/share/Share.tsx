@@ -322,7 +322,7 @@ export function describeLinkContents(moment: {
 
 /** Returns the iframe HTML that embeds this address in another page, in the user's language. */
 export function iframeHtml(address: string): string {
-  const embedded = address.replace('#', '?embed#');
+  const embedded = address.replace('#', /^[^#]*\?/.test(address) ? '&embed#' : '?embed#');
   const named = currentLanguage() === 'en' ? embedded : urlWithLanguage(embedded, currentLanguage());
   const source = named.replaceAll('&', '&amp;').replaceAll('"', '%22');
   return `<iframe src="${source}" title="Raft Playground" width="800" height="580" style="max-width: 100%"></iframe>`;
