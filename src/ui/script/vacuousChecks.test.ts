@@ -99,12 +99,30 @@ it.each([
 ])('is quiet about %s', (lines) => expect(run(lines)).toMatchObject({ ok: true, vacuousChecks: [] }));
 
 const randomLine = fc.constantFrom(
-  ...['call c1 put x 1', 'call c1 get x', 'call c1 append x a', 'crash leader', 'crash any follower', 'restart down'],
-  ...['partition leader | rest', 'cut followers > leader', 'heal', 'timeout any follower', 'wait 20', 'wait 600'],
+  'call c1 put x 1',
+  'call c1 get x',
+  'call c1 append x a',
+  'crash leader',
+  'crash any follower',
+  'restart down',
+  'partition leader | rest',
+  'cut followers > leader',
+  'heal',
+  'timeout any follower',
+  'wait 20',
+  'wait 600',
 );
 const randomCheck = fc.constantFrom(
-  ...['leader', 'no leader', 'not leader $old', 'leader $old', 'not answered', 'answer c1 = ok', 'terms agree'],
-  ...['linearizable', 'appends once', 'not committed x=1 on 1'],
+  'leader',
+  'no leader',
+  'not leader $old',
+  'leader $old',
+  'not answered',
+  'answer c1 = ok',
+  'terms agree',
+  'linearizable',
+  'appends once',
+  'not committed x=1 on 1',
 );
 
 for (const [runs, suite] of propertySuites({ seed: 2, numRuns: 400 }))
