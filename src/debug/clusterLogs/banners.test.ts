@@ -75,6 +75,11 @@ it('doesn’t take the date of Consul’s build for the time of its start', () =
   expect(leadershipOf([...lines, "  Build Date: '2023-10-31 14:00:00 +0000 UTC'", 'panic: no log'])).toBe('unknown');
 });
 
+it.each(['panic: log not found', '==> client.log <=='])('takes no time for a banner from below “%s”', (end) => {
+  const lines = [0, 600, 900].map((s, i) => SYSTEMS.Consul[i]!(s));
+  expect(leadershipOf([...lines, end, hclog('agent: Synced node info')(60)])).toBe('unknown');
+});
+
 it('ignores the output of “etcd --version”, wherever it’s pasted', () => {
   const leader = [
     capnslog(`raft: ${ELECTED[0]}`)(0),

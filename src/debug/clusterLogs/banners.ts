@@ -44,9 +44,9 @@ export function findBanners(system: LogSystem, { name: file, texts, streams }: C
       .filter((stream) => stream.system === system && stream.source === source)
       .flatMap(({ lines }) => lines);
     // etcd logs its banner like any other line. If only the banner lacks a time, it's the output of `etcd --version`.
-    const needsTime = system === 'etcd' && known.every(({ time }) => time);
+    const hasTimes = known.every(({ time }) => time);
     const banners = own
-      .filter(({ time }) => time || !needsTime)
+      .filter(({ text, time }) => time || !hasTimes || !text.includes('etcd Version: '))
       .map(({ line, text, time }): LogEvent => ({ kind: 'begins', file, line, text, time }));
     const lines = oldestFirst(dateBanners([...banners, ...known].sort((a, b) => a.line - b.line)));
     return findGaps(lines).flatMap((gap) => placeBanners(gap, { system, source, texts }));
@@ -111,12 +111,15 @@ function continuesLog(previous: LogEvent, banner: LogEvent, log: SourceLog): boo
 /** A line that Consul or Nomad has logged. The table below their banner has times too, such as the date of the build. */
 const LOGGED = /\[[A-Z]{3,5}\]|"@level"/;
 
+/** The process has died, or `tail` begins another file. */
+const LOG_END = /\bpanic: |fatal error: |==> (?:Error|.* <==)/;
+
 /** Returns the first time that a banner's process has logged. `direction` is -1 if the file has its newest line first. */
 function firstTimeAfter(banner: LogEvent, direction: 1 | -1, { system, source, texts }: SourceLog): LogTime | null {
   for (let i = banner.line - 1 + direction; i >= 0 && i < texts.length; i += direction) {
     const line = unwrapLogLine(texts[i] ?? '');
     if (line.source !== source) continue;
-    if (BANNERS[system].test(line.text)) break;
+    if (BANNERS[system].test(line.text) || LOG_END.test(line.text)) break;
     if (line.time && LOGGED.test(line.text)) return line.time;
   }
   return null;

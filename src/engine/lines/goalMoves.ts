@@ -60,10 +60,12 @@ export function refusedClicks(world: World): RefusedClick[] {
   if (solution.nodes.some(({ kind }) => kind !== 'id')) return [];
   const sentences = [stop.action.text, ...stop.action.hints].flatMap((text) => text.split(/[.!?:;。！？：；]/));
   const pointers = [...highlightedSets(stop), ...sentences.flatMap((sentence) => namedSets(world, sentence))];
-  const leading = pointers.filter((set) => accepted.some((id) => set.includes(id)));
+  // A set tells two servers apart if it has just one of them, as in "restart n3" and in "any server but the leader".
+  const isAlike = (id: NodeId): boolean =>
+    pointers.every((set) => set.includes(id) === accepted.some((other) => set.includes(other)));
   const kept = listedProcesses(world, solution).slice(0, -1);
   return idsOf(clickableServers(world))
-    .filter((id) => !accepted.includes(id) && leading.every((set) => set.includes(id)))
+    .filter((id) => !accepted.includes(id) && isAlike(id))
     .map((id) => ({ id, move: withTargets(solution, [...kept, id]) }));
 }
 
@@ -79,7 +81,7 @@ const OLD_LEADER = /\b(old|former|previous|last|first|crashed|was|was the) leade
 
 /** Returns the sets of servers that a sentence names: by their ids, by their group, and by their role. */
 function namedSets(world: World, sentence: string): NodeId[][] {
-  const words = wordsOf(sentence);
+  const words = wordsOf(sentence.replace(/(?:server|node|节点) ?(?=\d)/gi, ' n'));
   const isNamedRole = (server: ServerNode): boolean => {
     const status = currentStatus(server, world);
     // A server that has led its last term has voted for itself.

@@ -63,9 +63,10 @@ export function startGoalReview(lesson: Scenario, data?: JobData): GoalReview {
 }
 
 function* findEasyWin(search: Search, goal: Goal): Work<GoalFlaw | null> {
-  if (!isGoalOpen(goal.world.director)) return { code: 'already-reached' };
+  if (!isGoalOpen(goal.world.director)) return { code: 'needs-no-move' };
   for (const move of partsOfSolution(goal.world, actionCommands(goal.stop.action)).slice(0, LIMITS.parts)) {
-    if (yield* wins(search, goal, [move])) return { code: 'part-wins', move };
+    if (!(yield* wins(search, goal, [move]))) continue;
+    return (yield* wins(search, goal, [])) ? { code: 'needs-no-move' } : { code: 'part-wins', move };
   }
   return null;
 }

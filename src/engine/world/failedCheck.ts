@@ -25,8 +25,10 @@ export function describeFailedCheck<Mismatch extends ConditionMismatch | null>(
 function findSnapshotsOff(world: World, condition: Condition, { code }: ConditionMismatch): SetupMistake | null {
   const { setup, counters } = world;
   if (setup.snapshot > 0 || setup.snapshotEvery > 0 || counters.snapshots > 0) return null;
-  const isCompared = code === 'field-is' || code === 'compared' || code === 'is-true';
-  const needsSnapshot = [withoutNot(condition), ...conditionQuantities(condition)].some((part) =>
+  const quantities = conditionQuantities(condition);
+  // In a sum, a snapshot could also lead away from the wanted value.
+  const isCompared = ['field-is', 'compared', 'is-true'].includes(code) && quantities.length <= 2;
+  const needsSnapshot = [withoutNot(condition), ...quantities].some((part) =>
     part.kind === 'field' ? part.field === 'snapshotIndex' : part.kind === 'snapshots' || part.kind === 'snapshotSize',
   );
   return isCompared && needsSnapshot ? { code: 'snapshots-off' } : null;

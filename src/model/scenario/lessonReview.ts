@@ -12,7 +12,7 @@ export interface RightChoice {
 }
 
 export type GoalFlaw = CodedUnion<{
-  'already-reached': NoValues;
+  'needs-no-move': NoValues;
   /** `move` is a part of the solution. */
   'part-wins': { move: Command };
   /** `move` wins with the first of the `refused` servers. `solution` accepts them all, and is null if none works. */

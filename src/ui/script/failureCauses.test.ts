@@ -38,6 +38,7 @@ it.each([
 it.each([
   `${WRITTEN} / snapshot n1 / expect n2.snapshotIndex > 0`,
   'raft 1 / snapshot-every 50 / await leader / expect leader.snapshotIndex > 0',
+  `${WRITTEN} / expect n1.lastIndex - n1.snapshotIndex > 50`,
   'raft 1 / expect leader.snapshotIndex = 0',
   `${SHARDS} / call c1 join 100 / call c1 move 0 to 1 / await answered / crash n1 / call c1 get a / await answered`,
   `${SHARDS} / call c1 join 1 / call c1 leave 1 / call c1 join 100 / call c1 put a 1 / await answered / expect value a=2 on n1`,

@@ -141,7 +141,7 @@ it('the editor, the seeds and the CLI give the same warning', () => {
   const lines = `${S} / ${W} / crash followers / call c1 put x 2 / await answer c1 = ok`;
   const check = checked(`raft 1 / ${lines}`);
   const text =
-    'This judges the answer to an earlier request, “put x 1”. The latest, “put x 2”, has no answer yet. Put “await answered c1” before this check.';
+    'This judges the answer to an earlier request, “put x 1”. The latest, “put x 2”, has no answer. Put “await answered c1” before this check.';
   expect(noteOf(check, 8)).toBe(text);
   expect(lineMarks(check).at(-1)).toMatchObject({ tone: 'warning', text: expect.not.stringContaining('✓') });
   expect(verdictOf(check)).toEqual({ tone: 'warning', line: 8, text: '3 checks pass · line 8 may test nothing' });
@@ -151,6 +151,13 @@ it('the editor, the seeds and the CLI give the same warning', () => {
   expect(warningLines(run(lines), false)).toEqual([`  warning: line 8: ${text}`]);
   const json = { ok: true, vacuousChecks: [{ line: 8, reason: 'earlier-answer' }] };
   expect(scenarioResultJson('', run(lines))).toMatchObject(json);
+});
+
+it.each(['give-up c1', 'restart c1'])('warns of an earlier answer after “%s” too', (end) => {
+  const script = (wait: string) =>
+    `${S} / ${W} / crash followers / call c1 put x 2; ${wait} / ${end} / expect answer c1 = ok`;
+  expect(run(script('wait 1s')).vacuousChecks.map(vacuityText).join()).toContain('“await answered c1” right after');
+  expect(run(script('await answered c1'))).toMatchObject({ ok: false, vacuousChecks: [] });
 });
 
 it('a check in a loop of 10,000 rounds gets one warning', () => {

@@ -7,8 +7,8 @@ import { andList, sentences } from '../text/richText.ts';
 export const rightChoiceText = ({ text }: RightChoice): string => t`The right choice is “${text}”.`;
 
 export function goalFlawText(flaw: GoalFlaw): string {
-  if (flaw.code === 'already-reached')
-    return t`This goal is reached before the student acts. Add a “reach” that only your solution makes true.`;
+  if (flaw.code === 'needs-no-move')
+    return t`This goal is reached without any move. Add a “reach” that only your solution makes true.`;
   const move = printCommand(flaw.move);
   if (flaw.code === 'part-wins')
     return sentences(
@@ -22,5 +22,6 @@ export function goalFlawText(flaw: GoalFlaw): string {
     solution
       ? t`To accept them, write “solve ${solution}”.`
       : t`Name ${andList(accepted)} in the goal’s text, or remove the hints, so that a click opens the server’s menu.`,
+    t`If those clicks are wrong, add a “reach” that says so.`,
   );
 }

@@ -1,6 +1,6 @@
 // Says what a vacuous check has judged, and what to write instead. For the editor and the CLI alike.
 import { negated } from '../../model/scenario/scenario.ts';
-import type { CheckAction, JudgedLeader, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
+import type { CheckAction, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
 import { DEFAULT_AWAIT_MS } from '../../scenario/bounds.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { t, verbatim } from '../../translations/translate.ts';
@@ -23,9 +23,10 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     case 'earlier-answer': {
       const judged = opText(vacuity.judged);
       const open = opText(vacuity.open);
+      const wait = awaitAnswered(vacuity.open.clientId);
       return sentences(
-        t`This judges the answer to an earlier request, “${judged}”. The latest, “${open}”, has no answer yet.`,
-        beforeText(awaitAnswered(vacuity.open.clientId)),
+        t`This judges the answer to an earlier request, “${judged}”. The latest, “${open}”, has no answer.`,
+        vacuity.isWaiting ? beforeText(wait) : t`Put “${wait}” right after its “call”.`,
       );
     }
     case 'change-not-begun': {
@@ -39,16 +40,20 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       const { node, name, isNamed, group } = vacuity;
       const leader = group === null ? 'leader' : verbatim`leader of ${group}`;
       const wait = verbatim`await leader != $${name}${printLimit(action)}`;
-      const lines = isNamed ? wait : verbatim`let ${name} = ${leader}; ${wait}`;
+      const naming = verbatim`let ${name} = ${leader}`;
+      const lines = isNamed ? wait : `${naming}; ${wait}`;
+      const same = verbatim`leader $${name}`;
       return sentences(
         t`This accepts ${node} as the leader, although it can’t exchange messages with a majority.`,
         t`To wait for another leader, write “${lines}” instead.`,
-        t`If you mean this one, use “leader ${serverName(vacuity)}”.`,
+        isNamed
+          ? t`If you mean this one, use “${same}”.`
+          : t`If you mean this one, put “${naming}” before the fault, and use “${same}”.`,
       );
     }
     case 'still-leader': {
-      const { node } = vacuity;
-      const server = serverName(vacuity);
+      const { node, name, isNamed } = vacuity;
+      const server = isNamed ? `$${name}` : node;
       const line = verbatim`${action.do} ${server}.role != leader${printLimit(action)}`;
       return sentences(
         t`This passes although ${node} hasn’t stepped down. To check that it does, write “${line}” instead.`,
@@ -64,12 +69,11 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
           ? t`No append has been answered, so this has no answer to judge.`
           : t`No read or write has been answered, so this has no answer to judge.`,
         beforeText(isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`),
+        t`If a fault prevents the answer, let a request finish before that fault.`,
       );
     }
   }
 }
-
-const serverName = ({ node, name, isNamed }: JudgedLeader): string => (isNamed ? `$${name}` : node);
 
 const awaitAnswered = (client: string): string => verbatim`await answered ${client}`;
 

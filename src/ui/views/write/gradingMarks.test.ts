@@ -44,6 +44,7 @@ it.each([
     { line: 8, text: 'The right choice is “B”.' },
   ]);
   expect(JSON.stringify([lineMarks(check), lineNotes(check)]), 'Play’s editor').not.toContain('right');
+  expect(reviewed(`${check.text}\n# raft-playground: for students`).notes).toEqual([]);
 });
 
 it.each([
@@ -53,7 +54,9 @@ it.each([
     `${S}; wait 200 / goal Block an entry. { reach n1.lastIndex > n1.commitIndex; solve crash followers; solve call c1 put x 2 }`,
     '“call c1 put x 2” alone',
   ],
-  [`${S} / goal Elect another one. { reach leader; solve crash n1 }`, 'before the student acts'],
+  [`${S} / goal Elect another one. { reach leader; solve crash n1 }`, 'without any move'],
+  [`${S}; call c1 put x 1 / goal Write. { reach answered; solve crash n2, n3 }`, 'without any move'],
+  [`${S} / goal Crash any but the leader. { reach count of up = 4; hint Click.; solve crash n2 }`, 'any follower”'],
   [`${STUCK} / goal Get it answered. { ${RESTART} }`, 'write “solve restart any down”'],
   [`${STUCK} / about n3, n4, n5; goal n3, n4 and n5 are down. { ${RESTART} }`, 'Clicks on n4 and n5 '],
   [`${STUCK} / goal Get it answered. { ${RESTART} }; stop n3 is back.`, 'Name n3 in the goal’s text'],
@@ -86,6 +89,7 @@ it.each([
   `${S}; crash n1, n2; goal Restart the old leader. { reach count of up = 4; hint Click.; solve restart n1 }`,
   `${S}; goal Crash who sends heartbeats. { reach count of up = 4; hint Click.; solve crash leader }`,
   `${S}; goal Crash and restart n1. { reach n1.role = follower; solve crash n1; solve +500 restart n1 }`,
+  `${STUCK}; goal Restart server 3. { ${RESTART} }`,
   lessonTemplate(),
   appendLessonPart(lessonTemplate(), Object.values(lessonSnippets()).join('\n')).text,
   TUTORIAL.map(([, text]) => text).join(''),

@@ -1,13 +1,15 @@
 // Shows in a lesson's text how it will be graded. Only the lesson editor does, because students can open Play's script.
+
 import type { GoalWarning, RightChoice } from '../../../model/scenario/lessonReview.ts';
+import { isForStudents } from '../../../scenario/forStudents.ts';
 import { choiceLines } from '../../../scenario/solveLines.ts';
 import { t } from '../../../translations/translate.ts';
 import { goalFlawText, rightChoiceText } from '../../../wording/scenario/lessonReviewText.ts';
 import type { FinishedCheck } from '../../script/checker.ts';
 import { type LineMark, type LineNote, lineMarks, TONE_SIGNS } from '../../script/marks.ts';
 
-const rightChoices = ({ run }: FinishedCheck): RightChoice[] =>
-  run.trial.stops.map(({ right }) => right).filter((right) => right !== undefined);
+const rightChoices = ({ scenario, run }: FinishedCheck): RightChoice[] =>
+  isForStudents(scenario) ? [] : run.trial.stops.map(({ right }) => right).filter((right) => right !== undefined);
 
 /** Returns the marks of all lines. The right choices have one too, and a goal with a warning has no tick. */
 export function lessonMarks(check: FinishedCheck, warnings: readonly GoalWarning[]): LineMark[] {
