@@ -39,7 +39,7 @@ test('opens, and answers a first question, without a network once it has been vi
   await expect(page.locator('.answer [data-node]').first()).toBeVisible();
   // A teacher's own file isn't replaced by the built-in lesson of that name.
   const other = await context.newPage();
-  await expect(other.goto(`${named(baseURL)}week1/lesson-terms.html`)).rejects.toThrow('net::ERR_');
+  await expect(other.goto(`${named(baseURL)}hw/lesson-terms.html`)).rejects.toThrow('net::ERR_');
   await other.close();
 });
 

@@ -42,6 +42,10 @@ test('offline.html leaves its name and query to the host, and offers only what o
     await page.goto(`${url}#v=1&p=terms&lang=zh`);
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
     expect(page.url().split('#')[0]).toBe(url);
+    await page.goto(`${url}&embed#v=1&p=terms&lang=zh`);
+    const arrow = page.locator('a.whole-page');
+    await arrow.focus();
+    await expect(arrow).toHaveAttribute('href', /token=x~y#v=1&.*&lang=zh/);
   });
 });
 
@@ -86,6 +90,13 @@ if (byBreadth({ sample: false, full: true })) {
       await page[move]();
       await expect(frameAt(page, 0).locator('.lesson')).toContainText(/First:.*(You answered.*Two|is no majority)/);
       await expect(frameAt(page, 1).locator('.lesson')).toContainText(/Second:.*(You answered.*One|are a majority)/);
+    }
+  });
+
+  test('a replaced file shows its new lesson in the same tab', async ({ page }) => {
+    for (const title of ['First', 'Second']) {
+      await page.goto(site.upload('/lesson.html', singleFile(homeworkLink(title))));
+      await expect(page.locator('.lesson')).toContainText(`${title}:`);
     }
   });
 

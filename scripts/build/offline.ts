@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { LANGUAGES } from '../../src/translations/languages.ts';
 import { isCatalogue } from './firstVisit.ts';
 
 /** WebAssembly and files of at least this size are cached only after their first use. The pictures of answers need the worker's tools. */
@@ -41,7 +42,7 @@ export function offline(): Plugin {
       const version = createHash('sha256');
       for (const output of Object.values(bundle)) version.update('code' in output ? output.code : output.source);
       const lazyFiles = Object.keys(bundle).filter((name) => !built.includes(name) && !name.endsWith('.map'));
-      const constants = { VERSION: version.digest('hex').slice(0, 12), FILES: files, LAZY_FILES: lazyFiles };
+      const constants = { VERSION: version.digest('hex').slice(0, 12), FILES: files, LAZY_FILES: lazyFiles, LANGUAGES };
       const head = Object.entries(constants)
         .map(([name, value]) => `const ${name} = ${JSON.stringify(value)};\n`)
         .join('');

@@ -1,5 +1,5 @@
 // The page's service worker. It caches the build, so that the page opens without a network: `FILES` at once, and `LAZY_FILES`
-// when they are used. The build defines these two and `VERSION` (scripts/build/offline.ts).
+// when they are used. The build defines these two, `VERSION` and `LANGUAGES` (scripts/build/offline.ts).
 // A new worker waits until the old page is closed, so that the files which that page has yet to load stay available.
 const { scope } = self.registration;
 const PREFIX = 'raft-playground-';
@@ -52,9 +52,8 @@ function substituteFor({ pathname, searchParams, hash }) {
   if (/\/data\/[\w-]+\.json$/.test(pathname)) return new Response('{}');
   // Only a language's folder has these pages. Elsewhere, `lesson-1.html` is a file that a teacher has uploaded.
   const path = pathname.slice(new URL(scope).pathname.length);
-  const [, language, kind, id] =
-    /^([a-z]{2}(?:-[A-Za-z]\w+)?)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(path) ?? [];
-  if (!id) return null;
+  const [, language, kind, id] = /^([\w-]+)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(path) ?? [];
+  if (!id || !LANGUAGES.includes(language)) return null;
   if (!searchParams.has('lang')) searchParams.set('lang', language);
   return Response.redirect(
     `./?${searchParams}${hash || (kind === 'question' ? `#v=1&q=${id}` : `#v=1&p=${id}&stop=1`)}`,

@@ -69,14 +69,15 @@ export function selectCountedTryNote(state: PageState): string {
   if (stop.action.do === 'goal') return stop.isReached ? '' : t`You’ve already reached this goal, and that try counts.`;
   if (stop.right === null) {
     const answer = quotedChoice(stop, first.choice);
-    return first.isNew ? '' : sentences(t`You answered “${answer}”.`, t`Your first answer counts.`);
+    const isObvious = first.isNew && !selectLessonHelp(state).hasPickedAgain;
+    return isObvious ? '' : sentences(t`You answered “${answer}”.`, t`Your first answer counts.`);
   }
   if (selectIsJudgedByOtherRun(state)) {
     const answer = quotedChoice(stop, stop.right);
     return t`Your answer is judged by your earlier moves. In this run, the answer is “${answer}”.`;
   }
   const isUnchecked = first.right === null && state.triesStatus === 'failed';
-  return isUnchecked ? t`Your answer couldn’t be checked here, but it still counts.` : '';
+  return isUnchecked ? t`Your answer couldn’t be checked here.` : '';
 }
 
 /** Returns a choice's text without its full stop, for use inside a sentence. */

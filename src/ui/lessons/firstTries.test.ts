@@ -183,6 +183,13 @@ it('repeats an answer only when the reader comes back to its question', async ()
   expect(selectCountedTryNote(state())).toContain('You answered “One”.');
 });
 
+it('says why a second pick during the animation is refused', async () => {
+  const { state, help } = await page(ANIMATED_TEXT, 2);
+  help(0);
+  help(1);
+  expect(selectCountedTryNote(state())).toBe('You answered “One”. Your first answer counts.');
+});
+
 it('needs no grader for an answer whose branch has the moves of a later goal', async () => {
   const { session, state, help } = await page(ANIMATED_TEXT, 4, false, { ...engine, trial: async () => 'No worker.' });
   await session.seekStop(2);

@@ -1,5 +1,6 @@
 // What differs if the page is one HTML file (scripts/build/oneFile.ts). That file has no other pages beside it, and its
 // name and query are its host's choice.
+import { urlWithLanguage } from '../../links/linkLanguage.ts';
 
 const moment = globalThis.document?.documentElement.getAttribute('data-moment') ?? null;
 
@@ -18,4 +19,10 @@ export function hostQuery(): string {
   const fields = location.search.slice(1).split('&');
   const kept = fields.filter((field) => !/^embed(=|$)/.test(field));
   return kept.every((field) => /^(lang=|area=|$)/.test(field)) ? '' : `?${kept.join('&')}`;
+}
+
+/** Adds a language to a link to this page. The host's query stays as it is, so behind one, only a fragment can take it. */
+export function linkWithLanguage(address: string, tag: string): string {
+  if (hostQuery() === '') return urlWithLanguage(address, tag);
+  return address.includes('#') ? `${address}&lang=${tag}` : address;
 }

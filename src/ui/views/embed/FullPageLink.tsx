@@ -2,13 +2,14 @@
 
 import { ArrowLeft, ArrowUpRight } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
-import { languageInUrl, urlWithLanguage } from '../../../links/linkLanguage.ts';
+import { languageInUrl } from '../../../links/linkLanguage.ts';
 import { t } from '../../../translations/translate.ts';
 import { showChartOfRun } from '../../actions/pageActions.ts';
 import { currentShareUrl } from '../../app/permalink.ts';
 import { playgroundUrl } from '../../store/saved/storage.ts';
 import { replayedSheet } from '../../store/screen.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
+import { linkWithLanguage } from '../../store/singleFile.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { Button } from '../../widgets/Button.tsx';
 import './embed.css';
@@ -16,7 +17,7 @@ import './embed.css';
 /** Adds the iframe's language to the address, if the iframe's URL sets one. Otherwise the user's language applies. */
 function inSameLanguage(address: string): string {
   const named = languageInUrl(location.href);
-  return named === null ? address : urlWithLanguage(address, named);
+  return named === null ? address : linkWithLanguage(address, named);
 }
 
 /** Sets the link's address just before use, because the address changes with every step of the run. */

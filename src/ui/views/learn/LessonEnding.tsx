@@ -111,8 +111,7 @@ function useResults(open: OpenLesson): { results: readonly QuestionResult[]; noS
   const status = usePage(({ triesStatus }) => triesStatus);
   const results = questionResults(open);
   if (results.every(({ isRight }) => isRight !== null)) return { results, noScore: null };
-  const noScore =
-    status === 'failed' ? t`Some answers couldn’t be checked here, but they still count.` : t`Checking your answers…`;
+  const noScore = status === 'failed' ? t`Some answers couldn’t be checked here.` : t`Checking your answers…`;
   return { results, noScore };
 }
 

@@ -1,14 +1,15 @@
 // A lesson on paper: each stop with its picture, and the answers at the end.
+
 import type { ReactNode } from 'react';
 import { asLectureLink } from '../../../links/lectureLink.ts';
 import { encodeLink } from '../../../links/link.ts';
-import { urlWithLanguage } from '../../../links/linkLanguage.ts';
 import { firstStopLink } from '../../../links/studentLink.ts';
 import { countStops, type LessonStop } from '../../../model/scenario/director.ts';
 import { choiceText, scenarioText } from '../../../translations/scenarioText.ts';
 import { currentLanguage, t } from '../../../translations/translate.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
+import { linkWithLanguage } from '../../store/singleFile.ts';
 import type { PageState } from '../../store/store.ts';
 
 /** A question has a second picture for its answer, in which `stop.right` is set. */
@@ -35,7 +36,7 @@ export function Handout({
   const link = firstStopLink(page.scenario, page.preset);
   const url = urlWithFragment(`#${encodeLink(selectIsSourceHidden(page) ? link : asLectureLink(link))}`);
   // Its readers should find the words of their paper.
-  const address = currentLanguage() === 'en' ? url : urlWithLanguage(url, currentLanguage());
+  const address = currentLanguage() === 'en' ? url : linkWithLanguage(url, currentLanguage());
   const stops = pictures.filter(({ stop }) => stop.right === null);
   const answers = pictures.filter(({ stop }) => stop.right !== null);
   return (

@@ -5,7 +5,6 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { measurementWithText } from '../../../content/presets/measurements.ts';
 import { asLectureLink } from '../../../links/lectureLink.ts';
 import { encodeLink } from '../../../links/link.ts';
-import { urlWithLanguage } from '../../../links/linkLanguage.ts';
 import { encodeSheetLink } from '../../../links/sheetLink.ts';
 import { firstStopLink, studentLink } from '../../../links/studentLink.ts';
 import type { ChartSheet, Sheet } from '../../../model/drawing/sheet.ts';
@@ -24,6 +23,7 @@ import { runFocus } from '../../lessons/runFocus.ts';
 import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { questionForm } from '../../store/questionForm.ts';
 import { selectArea, selectOpenSheet, withUserCommands } from '../../store/selectors.ts';
+import { linkWithLanguage } from '../../store/singleFile.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -323,7 +323,7 @@ export function describeLinkContents(moment: {
 /** Returns the iframe HTML that embeds this address in another page, in the user's language. */
 export function iframeHtml(address: string): string {
   const embedded = address.replace('#', /^[^#]*\?/.test(address) ? '&embed#' : '?embed#');
-  const named = currentLanguage() === 'en' ? embedded : urlWithLanguage(embedded, currentLanguage());
+  const named = currentLanguage() === 'en' ? embedded : linkWithLanguage(embedded, currentLanguage());
   const source = named.replaceAll('&', '&amp;').replaceAll('"', '%22');
   return `<iframe src="${source}" title="Raft Playground" width="800" height="580" style="max-width: 100%"></iframe>`;
 }
