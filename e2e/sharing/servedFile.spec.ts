@@ -43,6 +43,7 @@ test('offline.html leaves its name and query to the host, and offers only what o
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
     expect(page.url().split('#')[0]).toBe(url);
     await page.goto(`${url}&embed#v=1&p=terms&lang=zh`);
+    await expect(playground.node('n1')).toBeVisible();
     const arrow = page.locator('a.whole-page');
     await arrow.focus();
     await expect(arrow).toHaveAttribute('href', /token=x~y#v=1&.*&lang=zh/);

@@ -12,7 +12,7 @@ import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '..
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
 import { actionConditions, allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
 import { type ClerkNode, clerksOf, type World } from '../../model/world.ts';
-import { currentRequest, lastAnswered, lastBegun } from '../world/answers.ts';
+import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { resolveSelection, resolveSelector } from '../world/selectors.ts';
@@ -45,14 +45,14 @@ export function judgePassedCheck(condition: Condition, world: World, calls: Call
   }
 }
 
-/** The judged answer came before the client's latest `call` line. */
+/** The judged answer came before the client's latest `call` line, and the client still waits. */
 function findEarlierAnswer(world: World, selector: Selector, { lineSteps }: Calls): Vacuity | null {
   const ids = resolveSelector(selectorScopeOf(world), selector);
   for (const clerk of clerksOf(world).filter(({ id }) => ids.includes(id))) {
     const judged = lastAnswered(world, clerk.id);
-    const open = clerk.queue.at(-1)?.op ?? lastBegun(world, clerk.id)?.op;
+    const open = clerk.queue.at(-1)?.op ?? currentRequest(world, clerk);
     if (open && judged?.returnedStep && judged.returnedStep < (lineSteps.get(clerk.id) ?? 0))
-      return { code: 'earlier-answer', judged: judged.op, open, isWaiting: clerk.pending !== null };
+      return { code: 'earlier-answer', judged: judged.op, open };
   }
   return null;
 }

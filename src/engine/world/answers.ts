@@ -23,11 +23,6 @@ export function lastAnswered(world: World, client: NodeId): Operation | undefine
   return findLastOperation(world, ({ clerk, result }) => clerk === client && result !== null);
 }
 
-/** Returns the latest operation that a client has begun. */
-export function lastBegun(world: World, client: NodeId): Operation | undefined {
-  return findLastOperation(world, ({ clerk }) => clerk === client);
-}
-
 /** Returns the request that a client waits for. If the client moves shards, `pending.op` is only one step of it. */
 export function currentRequest({ operations }: World, { pending }: ClerkNode): ClientOp | undefined {
   return pending ? at(operations, pending.operation)?.op : undefined;
@@ -38,7 +33,7 @@ export function judgeAnswer(world: World, client: NodeId, value: string | null):
   const answered = lastAnswered(world, client);
   const last = answered?.result ? { op: answered.op, answer: answerOf(answered.op, answered.result) } : null;
   if (last?.answer === value) return CONDITION_MET;
-  const latest = lastBegun(world, client);
+  const latest = findLastOperation(world, ({ clerk }) => clerk === client);
   if (!latest || latest.result) return last ? conditionUnmet({ code: 'answer-was', answer: last.answer }) : NO_ANSWER;
   const node = nodeOf(world, client);
   const isWaiting = node?.kind === 'clerk' && node.pending !== null;

@@ -26,12 +26,13 @@ function findSnapshotsOff(world: World, condition: Condition, { code }: Conditio
   const { setup, counters } = world;
   if (setup.snapshot > 0 || setup.snapshotEvery > 0 || counters.snapshots > 0) return null;
   const quantities = conditionQuantities(condition);
-  // In a sum, a snapshot could also lead away from the wanted value.
-  const isCompared = ['field-is', 'compared', 'is-true'].includes(code) && quantities.length <= 2;
+  // A snapshot only lowers a sum such as `lastIndex - snapshotIndex`.
+  const canHelp = quantities.length <= 2 || ('op' in condition && condition.op.startsWith('<'));
+  const isCompared = ['field-is', 'compared', 'is-true'].includes(code);
   const needsSnapshot = [withoutNot(condition), ...quantities].some((part) =>
     part.kind === 'field' ? part.field === 'snapshotIndex' : part.kind === 'snapshots' || part.kind === 'snapshotSize',
   );
-  return isCompared && needsSnapshot ? { code: 'snapshots-off' } : null;
+  return isCompared && canHelp && needsSnapshot ? { code: 'snapshots-off' } : null;
 }
 
 /** Looks at earlier configurations too, because a group without servers never hands a shard on. */

@@ -17,8 +17,7 @@ export interface JudgedLeader {
 export type Vacuity = CodedUnion<{
   /** It ran at `at`, in the millisecond of the command on `commandLine`. */
   'too-early': { commandLine: number; at: Tick; falseAt: Tick };
-  /** Unless `isWaiting`, the client has given up or crashed. */
-  'earlier-answer': { judged: ClientOp; open: ClientOp; isWaiting: boolean };
+  'earlier-answer': { judged: ClientOp; open: ClientOp };
   'change-not-begun': { open: ClientOp };
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };

@@ -26,6 +26,7 @@ it.each([
   [`${LED} / call c1 get x / expect answer c1 = none`, 'c1 is still waiting for the answer to “get x”'],
   [`${WRITTEN} / expect answer c1 = 1`, 'answer was ok'],
   [`${WRITTEN} / expect leader.snapshotIndex > 0`, 'Snapshots are off'],
+  [`${WRITTEN} / expect n1.lastIndex - n1.snapshotIndex < 2`, 'Snapshots are off'],
   [`${WRITTEN} / await snapshots >= 1`, 'Snapshots are off'],
   [`${WRITTEN} / by hand / @900 expect not n1.snapshotIndex = 0`, 'Snapshots are off'],
   [`${SHARDS} / call c1 join 1 / call c1 put a 1 / await answered`, NO_SERVERS],

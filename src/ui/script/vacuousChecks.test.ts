@@ -79,6 +79,7 @@ it.each([
   `${S} / call c1 put x 1 / expect not answered / await answered`,
   `${S} / call c1 put x 1 / expect not answered / crash leader`,
   `${S} / crash any follower / await leader`,
+  `${S} / ${W} / crash followers / call c1 get x / wait 1s / give-up c1 / expect answer c1 = ok`,
   `${S} / crash leader / expect no leader / await leader`,
   `${S} / ${CUT} / wait 1s / expect not leader $old / expect $old.role = leader`,
   `${S} / crash leader / expect no leader / note Nobody leads for a moment.`,
@@ -151,13 +152,6 @@ it('the editor, the seeds and the CLI give the same warning', () => {
   expect(warningLines(run(lines), false)).toEqual([`  warning: line 8: ${text}`]);
   const json = { ok: true, vacuousChecks: [{ line: 8, reason: 'earlier-answer' }] };
   expect(scenarioResultJson('', run(lines))).toMatchObject(json);
-});
-
-it.each(['give-up c1', 'restart c1'])('warns of an earlier answer after “%s” too', (end) => {
-  const script = (wait: string) =>
-    `${S} / ${W} / crash followers / call c1 put x 2; ${wait} / ${end} / expect answer c1 = ok`;
-  expect(run(script('wait 1s')).vacuousChecks.map(vacuityText).join()).toContain('“await answered c1” right after');
-  expect(run(script('await answered c1'))).toMatchObject({ ok: false, vacuousChecks: [] });
 });
 
 it('a check in a loop of 10,000 rounds gets one warning', () => {

@@ -23,10 +23,9 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     case 'earlier-answer': {
       const judged = opText(vacuity.judged);
       const open = opText(vacuity.open);
-      const wait = awaitAnswered(vacuity.open.clientId);
       return sentences(
         t`This judges the answer to an earlier request, “${judged}”. The latest, “${open}”, has no answer.`,
-        vacuity.isWaiting ? beforeText(wait) : t`Put “${wait}” right after its “call”.`,
+        beforeText(awaitAnswered(vacuity.open.clientId)),
       );
     }
     case 'change-not-begun': {

@@ -15,8 +15,8 @@ const baseUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
 /** The address that a link to this copy of the playground has before its `#`. */
 export const playgroundUrl = (): string => baseUrl() + hostQuery();
 
-/** Tells the lessons of saved HTML files apart. A link that contains a text has that text's checksum in `k`. */
-const savedLesson = savedLink && (new URLSearchParams(savedLink).get('k') ?? savedLink);
+/** Tells the lessons of saved HTML files apart. The link's long text is left out, because its checksum remains. */
+const savedLesson = savedLink?.replace(/&[st]=[^&]*/, '');
 
 /** Each saved HTML file has its own keys in a tab, so that it never restores the lesson of another or a replaced file. */
 const SESSION_PREFIX = savedLink === null ? 'raft-playground.' : `raft-playground.${playgroundUrl()}#${savedLesson}.`;
