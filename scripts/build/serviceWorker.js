@@ -53,7 +53,8 @@ function substituteFor({ pathname, searchParams, hash }) {
   // Only a language's folder has these pages. Elsewhere, `lesson-1.html` is a file that a teacher has uploaded.
   const path = pathname.slice(new URL(scope).pathname.length);
   const [, language, kind, id] = /^([\w-]+)\/(question|lesson)-([\w-]+)(?:\.html)?$/.exec(path) ?? [];
-  if (!id || !LANGUAGES.includes(language)) return null;
+  // Netlify turns a path into lower case.
+  if (!id || !LANGUAGES.some((tag) => tag.toLowerCase() === language.toLowerCase())) return null;
   if (!searchParams.has('lang')) searchParams.set('lang', language);
   return Response.redirect(
     `./?${searchParams}${hash || (kind === 'question' ? `#v=1&q=${id}` : `#v=1&p=${id}&stop=1`)}`,

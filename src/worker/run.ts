@@ -49,8 +49,6 @@ const TOOL_REQUESTS = [
   'trial',
   'lines',
   'moreLines',
-  'goals',
-  'moreGoals',
   'measure',
   'dotDetails',
   'findMoment',
@@ -147,7 +145,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       return results ? { type: 'called', results } : NOT_LOADED_REPLY;
     }
     if (request.type === 'judge') return { type: 'judged', judgement: linearizabilityReport(request.operations) };
-    if (request.type === 'debug') return NOT_LOADED_REPLY;
+    if (request.type === 'debug' || request.type === 'goals' || request.type === 'moreGoals') return NOT_LOADED_REPLY;
     if (!timeline) return failedReply({ code: 'no-scenario' });
     switch (request.type) {
       case 'seek': {

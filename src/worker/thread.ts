@@ -5,6 +5,7 @@ import { userRulesIn } from '../model/scenario/walkScript.ts';
 import type { Translation } from '../translations/catalogue.ts';
 import { setTranslation } from '../translations/translate.ts';
 import type { EngineReply, EngineRequest, WithRequestId } from '../wire/protocol.ts';
+import type { GoalsHandler } from './goals.ts';
 import { createRunHandler, isToolRequest, NOT_LOADED_REPLY } from './run.ts';
 import type { Engine } from './tools.ts';
 
@@ -20,6 +21,7 @@ const port = self as unknown as Port;
 const clock = (): number => performance.now();
 const run = createRunHandler(clock);
 let engine: Engine | null = null;
+let handleGoals: GoalsHandler | undefined;
 let handleDebug: ((request: object) => EngineReply) | undefined;
 
 /** The page waits for each reply before it sends the next request. */
@@ -35,6 +37,10 @@ async function answer(request: EngineRequest): Promise<EngineReply> {
   if (request.type === 'debug') {
     handleDebug ??= (await import('../debug/worker/requests.ts')).createDebugHandler(run, clock);
     return handleDebug(request.request);
+  }
+  if (request.type === 'goals' || request.type === 'moreGoals') {
+    handleGoals ??= (await import('./goals.ts')).createGoalsHandler(clock);
+    return handleGoals(request);
   }
   if (!isToolRequest(request)) return run.handle(request);
   if (request.type === 'findClip') return (await import('./clip.ts')).clipReply(request);

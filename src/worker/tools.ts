@@ -13,7 +13,6 @@ import { flattenRun, flattenRunUntil } from '../engine/trials/flattenRun.ts';
 import { type LineRun, startLineRun } from '../engine/trials/lineRun.ts';
 import { dotDetails, runDot } from '../engine/trials/measurement.ts';
 import { replayToStop } from '../engine/trials/replayToStop.ts';
-import { type GoalReview, startGoalReview } from '../engine/trials/reviewGoals.ts';
 import { reviewPuzzle } from '../engine/trials/reviewPuzzle.ts';
 import { reportTrial } from '../engine/trials/trial.ts';
 import { replayDrawing } from '../export/drawingScenario.ts';
@@ -43,7 +42,6 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
   const searchSlice = createSearcher(clock);
   /** The unfinished run of the latest `lines` request. */
   let lineRun: LineRun | null = null;
-  let goalReview: GoalReview | null = null;
 
   function carryOut(request: ToolRequest): EngineReply {
     switch (request.type) {
@@ -58,11 +56,6 @@ export function createEngineWithTools(run: RunHandler, clock: WallClock = null):
         if (reply.type === 'lineResults') lineRun = null;
         return reply;
       }
-      case 'goals':
-      case 'moreGoals':
-        if (request.type === 'goals') goalReview = startGoalReview(request.scenario, request.data);
-        if (!goalReview) return failedReply({ code: 'no-scenario' });
-        return { type: 'goalReview', warnings: goalReview(createTimeBudget(clock, request.budgetMs)) };
       case 'measure':
         return { type: 'measured', dots: request.seeds.map((seed) => runDot(request.scenario, seed, request.data)) };
       case 'dotDetails':
