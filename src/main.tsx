@@ -41,14 +41,23 @@ pageStore.subscribe(({ world, step, shownAt }) => {
   root.dataset.tick = String(Math.floor(shownAt));
 });
 
-const preferences = import('./ui/store/saved/preferences.ts').then(({ watchPreferences }) => watchPreferences());
-void applyLanguage(initialLanguage(), firstTranslation).then(async (isLanguageLoaded) => {
-  createRoot(root).render(<App />);
-  if (readStorage(STORAGE_KEYS.preferences) !== null) await preferences.catch(() => {}); // wait, so that the first run starts at the saved speed
-  await openPage(() => void takeOver(root));
-  if (!isLanguageLoaded) notifyLoadFailure(); // notify last, because loading a run clears all notices
-  watchFailedStyleSheets();
-  await globalThis.firstVisit?.loaded;
-  await loadAllTexts();
-  dispatchEvent(new Event('opened')); // scripts/build/register.js waits for it
-});
+function start(root: HTMLElement): void {
+  const preferences = import('./ui/store/saved/preferences.ts').then(({ watchPreferences }) => watchPreferences());
+  void applyLanguage(initialLanguage(), firstTranslation).then(async (isLanguageLoaded) => {
+    createRoot(root).render(<App />);
+    if (readStorage(STORAGE_KEYS.preferences) !== null) await preferences.catch(() => {}); // wait, so that the first run starts at the saved speed
+    await openPage(() => void takeOver(root));
+    if (!isLanguageLoaded) notifyLoadFailure(); // notify last, because loading a run clears all notices
+    watchFailedStyleSheets();
+    await globalThis.firstVisit?.loaded;
+    await loadAllTexts();
+    dispatchEvent(new Event('opened')); // scripts/build/register.js waits for it
+  });
+}
+
+// The site's build drops the first branch, and the copy's code with it.
+if (import.meta.env.IS_SINGLE_FILE && location.protocol.startsWith('http'))
+  void import('./ui/store/saved/storageCopy.ts')
+    .then(({ keepStorageCopy }) => keepStorageCopy())
+    .then(() => start(root));
+else start(root);

@@ -128,14 +128,65 @@ async function doHomework(visitor: Visitor, site: CourseSite, place: Place): Pro
   await sees('.lesson', 'Does n1 lead?');
 }
 
-/** Returns the title and the steps of each test for this browser. */
-export function homeworkFileChecks(browser: string): (readonly [string, (visitor: Visitor) => Promise<void>])[] {
-  const places = byBreadth({ sample: PLACES.filter(({ sampledIn }) => sampledIn === browser), full: PLACES });
-  return places.map((place) => [
-    `homework as one file survives a reload and gets its grade, ${place.name}`,
+/** The student logs in again between two visits, and once more while the lesson is open. */
+async function doHomeworkAcrossLogins(visitor: Visitor, site: CourseSite): Promise<void> {
+  const { driver, open, click, sees } = visitor;
+  const url = site.upload('/pluginfile.php/7/lesson.html', singleFile(homeworkLink('Logins')));
+  const course = site.upload('/course', coursePage([`${url}?embed=1`]));
+  async function openLesson(): Promise<void> {
+    await open(course, 'iframe');
+    await driver.enterFrame();
+  }
+  await openLesson();
+  await click('button', 'Two');
+  await sees('.lesson', 'The last is no majority');
+
+  await open(site.login, 'h1');
+  await driver.evaluate(() => sessionStorage.clear(), null);
+  await openLesson();
+  await sees('.lesson', 'You answered “Two”');
+  await click('button', 'One');
+  await sees('.lesson', 'Your first answer was wrong');
+  await click('.lesson-forward');
+  await click('button', 'Yes');
+  await sees('.lesson', 'It has won.');
+
+  await driver.evaluate(
+    (src) =>
+      new Promise<null>((resolve) => {
+        const frame = Object.assign(parent.document.createElement('iframe'), { src, hidden: true });
+        frame.onload = () => resolve(null);
+        parent.document.body.append(frame);
+      }),
+    site.login,
+  );
+  await click('.lesson-forward');
+  expect(JSON.parse(await handIn(visitor)).answers).toMatchObject([{ choice: 2 }, { choice: 1 }]);
+}
+
+type Check = readonly [title: string, steps: (visitor: Visitor) => Promise<void>];
+
+function onCourseSite(title: string, steps: (visitor: Visitor, site: CourseSite) => Promise<void>): Check {
+  return [
+    title,
     async (visitor) => {
       const site = await startCourseSite();
-      await doHomework(visitor, site, place).finally(site.stop);
+      await steps(visitor, site).finally(site.stop);
     },
-  ]);
+  ];
+}
+
+/** Returns the title and the steps of each test for this browser. */
+export function homeworkFileChecks(browser: string): Check[] {
+  const places = byBreadth({ sample: PLACES.filter(({ sampledIn }) => sampledIn === browser), full: PLACES });
+  // WebKit needs over a minute for it.
+  const logins = onCourseSite('homework as one file keeps its answers across logins', doHomeworkAcrossLogins);
+  return [
+    ...places.map((place) =>
+      onCourseSite(`homework as one file survives a reload and gets its grade, ${place.name}`, (visitor, site) =>
+        doHomework(visitor, site, place),
+      ),
+    ),
+    ...byBreadth({ sample: browser === 'WebKit' ? [] : [logins], full: [logins] }),
+  ];
 }

@@ -24,7 +24,13 @@ test('the notices cover our code, the workers, WebAssembly, fonts and the MPL’
   const notices = built();
   expect(notices).toContain(readFileSync('LICENSE', 'utf8').replaceAll('\r\n', '\n').trim());
   const fonts = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'];
-  for (const name of ['react', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', ...fonts])
+  for (const name of [
+    'react',
+    'idb-keyval',
+    'quickjs-emscripten-core',
+    '@jitl/quickjs-wasmfile-release-sync',
+    ...fonts,
+  ])
     expect(notices).toContain(`=\n${name} `);
   expect(notices).toMatch(/mediabunny \S+ \(MPL-2\.0\)\n\n.*source.*\n.*https:\/\/github\.com\/\w+\/mediabunny/);
 });

@@ -11,8 +11,13 @@ import type { Scenario } from '../../src/model/scenario/scenario.ts';
 export interface CourseSite {
   /** Serves a page at exactly this path and query, with or without a last field `embed`. Returns its URL. */
   upload(address: string, html: string): string;
+  /** The URL of the page after a new login. Like Moodle's, it clears the site's local storage. */
+  readonly login: string;
   stop(): void;
 }
+
+const LOGIN_PAGE = `<!doctype html><link rel="icon" href="data:,"><h1>Dashboard</h1>
+<script>localStorage.clear(); localStorage.setItem('-1234/sUserLogintime', Date.now());</script>`;
 
 export async function startCourseSite(): Promise<CourseSite> {
   const pages = new Map<string, string>();
@@ -21,13 +26,11 @@ export async function startCourseSite(): Promise<CourseSite> {
     response.writeHead(html ? 200 : 404, { 'Content-Type': 'text/html' }).end(html ?? 'Not found');
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  return {
-    upload(address, html) {
-      pages.set(address, html);
-      return `http://127.0.0.1:${(server.address() as AddressInfo).port}${address}`;
-    },
-    stop: () => server.close().closeAllConnections(),
-  };
+  function upload(address: string, html: string): string {
+    pages.set(address, html);
+    return `http://127.0.0.1:${(server.address() as AddressInfo).port}${address}`;
+  }
+  return { upload, login: upload('/my', LOGIN_PAGE), stop: () => server.close().closeAllConnections() };
 }
 
 /** Returns a page with an iframe for each URL. The first is at the top left. */

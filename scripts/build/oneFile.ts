@@ -40,6 +40,7 @@ async function buildFile(root: string, notices: string): Promise<string> {
     logLevel: 'error',
     base: './',
     publicDir: false,
+    define: { 'import.meta.env.IS_SINGLE_FILE': 'true' },
     plugins: [react(), firstScenario()],
     worker: { format: 'es', rolldownOptions: { output } },
     build: {

@@ -34,3 +34,18 @@ export function saveAttempt(attempt: Attempt): void {
   const isOther = (item: unknown) => objectOrEmpty(item).revision !== attempt.revision;
   updateSaved(STORAGE_KEYS.attempts, ({ items }) => ({ items: [...arrayOrEmpty(items).filter(isOther), attempt] }));
 }
+
+/** Merges two stored lists of attempts. Of two tries at one task, the older one counts. Unreadable items stay. */
+export function mergeAttempts(older: readonly unknown[], newer: readonly unknown[]): readonly unknown[] {
+  const olderAttempts = older.filter((item) => v.is(AttemptSchema, item));
+  const replaced = new Set<unknown>();
+  const merged = newer.map((item) => {
+    if (!v.is(AttemptSchema, item)) return item;
+    const old = olderAttempts.find(({ revision }) => revision === item.revision);
+    if (!old) return item;
+    replaced.add(old);
+    const laterTries = item.tries.filter(({ stop }) => !old.tries.some((first) => first.stop === stop));
+    return { ...item, tries: [...old.tries, ...laterTries] };
+  });
+  return [...older.filter((item) => !replaced.has(item)), ...merged];
+}

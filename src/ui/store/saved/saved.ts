@@ -10,6 +10,7 @@ import {
 } from './savedFormat.ts';
 import {
   isUnsaved,
+  type ReadStorage,
   readStorage,
   STORAGE_KEYS,
   type StorageKey,
@@ -41,7 +42,8 @@ const fieldsOf = (text: string | null, slot: StorageKey) =>
   text === null ? EMPTY : migrateSaved(tryParseJson(text), slot);
 
 /** Returns a stored value's fields in the current format. Any field may be missing or have a wrong type. */
-export const readSaved = (slot: StorageKey): SavedFields => fieldsOf(readStorage(slot), slot) ?? EMPTY;
+export const readSaved = (slot: StorageKey, read: ReadStorage = readStorage): SavedFields =>
+  fieldsOf(read(slot), slot) ?? EMPTY;
 
 /** Saves the fields that `change` returns. It receives freshly read fields, so other tabs' changes are kept. */
 export function updateSaved(slot: StorageKey, change: (saved: SavedFields) => SavedFields): void {

@@ -1,5 +1,5 @@
-// The only module that accesses localStorage, sessionStorage and the page's history entries. docs/reference/formats.md lists the keys. A
-// released key never changes.
+// The page's only way to localStorage, sessionStorage and its history entries. docs/reference/formats.md lists the keys.
+// A released key never changes.
 import { AREA_IDS, type AreaId } from '../areas.ts';
 import { hostQuery, savedLink } from '../singleFile.ts';
 
@@ -8,6 +8,10 @@ export interface StorageKey {
   readonly key: string;
   readonly where: 'localStorage' | 'sessionStorage';
 }
+
+export type ReadStorage = (slot: StorageKey) => string | null;
+
+export type TextStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** The playground's address, without query and fragment. The page of a question or lesson names it in `<base>`. */
 const baseUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
@@ -52,6 +56,9 @@ export const STORAGE_KEYS = {
   firstRun: sessionKey('run'),
 } as const;
 
+/** Whether a key in localStorage is the playground's, and not that of another page at this origin. */
+export const isOwnLocalKey = (key: string): boolean => /^(react-resizable-panels:)?raft-playground\./.test(key);
+
 /** The keys of what the user has typed. */
 export const TYPED_WORK_KEYS: readonly StorageKey[] = [
   STORAGE_KEYS.exercises,
@@ -66,6 +73,29 @@ const unsaved = new Map<string, string | null>();
 
 const watchers = new Set<(key: string) => void>();
 
+function notifyWatchers(key: string): void {
+  for (const watcher of watchers) watcher(key);
+}
+
+/** What stands in for localStorage in a single file that a server serves (storageCopy.ts). Null everywhere else. */
+let wrapper: TextStorage | null = null;
+
+const storageAt = (where: StorageKey['where']): TextStorage =>
+  (where === 'localStorage' && wrapper) || globalThis[where];
+
+/** Sends all later reads and writes of localStorage through a wrapper. Returns it, or null if storage is blocked. */
+export function wrapLocalStorage<Wrapper extends TextStorage>(
+  wrap: (storage: Storage, onChange: (key: string) => void) => Wrapper,
+): Wrapper | null {
+  try {
+    const wrapped = wrap(localStorage, notifyWatchers);
+    wrapper = wrapped;
+    return wrapped;
+  } catch {
+    return null;
+  }
+}
+
 export const isUnsaved = ({ key }: StorageKey): boolean => unsaved.has(key);
 
 /** Returns null if nothing is saved, or if the browser blocks storage (a private window, a sandboxed iframe). */
@@ -75,7 +105,7 @@ export const readStorage = (slot: StorageKey): string | null =>
 /** Returns what a reload would find, without the values that are only in memory. */
 export function readBrowserStorage({ key, where }: StorageKey): string | null {
   try {
-    return globalThis[where].getItem(key);
+    return storageAt(where).getItem(key);
   } catch {
     return null;
   }
@@ -98,13 +128,13 @@ export function storedVisitKeys(): StorageKey[] {
 export function writeStorage(slot: StorageKey, text: string | null): void {
   const { key, where } = slot;
   try {
-    if (text === null) globalThis[where].removeItem(key);
-    else globalThis[where].setItem(key, text);
+    if (text === null) storageAt(where).removeItem(key);
+    else storageAt(where).setItem(key, text);
     unsaved.delete(key);
   } catch {
     unsaved.set(key, text); // The storage is forbidden, or full.
   }
-  for (const watcher of watchers) watcher(key);
+  notifyWatchers(key);
 }
 
 /** Whether the browser lets this tab store anything. Every tab that can has stored the number of its last entry. */
@@ -113,7 +143,7 @@ export const canStoreInTab = (): boolean => readBrowserStorage(STORAGE_KEYS.last
 /** Like `writeStorage`, but keeps the text only in memory and leaves the browser's storage unchanged. */
 export function writeMemoryOnly({ key }: StorageKey, text: string | null): void {
   unsaved.set(key, text);
-  for (const watcher of watchers) watcher(key);
+  notifyWatchers(key);
 }
 
 /** Calls `listener` whenever any browser tab may have changed the key's value. Returns an unsubscribe function. */

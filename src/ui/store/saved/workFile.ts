@@ -15,7 +15,7 @@ import {
   type SavedFields,
   savedVersionOf,
 } from './savedFormat.ts';
-import { readStorage, STORAGE_KEYS } from './storage.ts';
+import { type ReadStorage, readStorage, STORAGE_KEYS } from './storage.ts';
 
 /** The value of the file's first field, `format`, which identifies the file. */
 export const WORK_FILE_FORMAT = 'raft-playground-work';
@@ -30,14 +30,14 @@ export interface SavedWork {
 }
 
 /** Returns the stored work, including unknown fields. Preferences belong to the device and aren't exported. */
-function savedParts() {
+function savedParts(read: ReadStorage = readStorage) {
   return {
-    lessons: readSaved(STORAGE_KEYS.lessons),
-    exercises: readSaved(STORAGE_KEYS.exercises),
-    draft: readStorage(STORAGE_KEYS.draft),
-    lessonDraft: readStorage(STORAGE_KEYS.lessonDraft),
-    questions: readSaved(STORAGE_KEYS.questions),
-    copies: readSaved(STORAGE_KEYS.copies),
+    lessons: readSaved(STORAGE_KEYS.lessons, read),
+    exercises: readSaved(STORAGE_KEYS.exercises, read),
+    draft: read(STORAGE_KEYS.draft),
+    lessonDraft: read(STORAGE_KEYS.lessonDraft),
+    questions: readSaved(STORAGE_KEYS.questions, read),
+    copies: readSaved(STORAGE_KEYS.copies, read),
   };
 }
 
@@ -63,7 +63,7 @@ function workIn(parts: SavedFields): SavedWork {
   };
 }
 
-export const readSavedWork = (): SavedWork => workIn(savedParts());
+export const readSavedWork = (read: ReadStorage = readStorage): SavedWork => workIn(savedParts(read));
 
 /** Whether the file has damaged parts, which `workIn` drops. */
 function hasDamage(parts: SavedFields): boolean {
