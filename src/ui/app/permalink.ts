@@ -31,6 +31,8 @@ import { seedsRefusal } from '../../wording/measure/measureText.ts';
 import { goneStopTexts, linkMismatchText, linkProblemText, reloadAdvice } from '../../wording/problems/linkProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
+import { asOutsideMove } from '../lessons/outsideMove.ts';
+import { findSpoiledTask, openUntriedTask } from '../lessons/spoiledTask.ts';
 import { notify } from '../session/notices.ts';
 import { isCodeAllowed } from '../session/ownCode.ts';
 import type { Session } from '../session/session.ts';
@@ -136,6 +138,8 @@ const linkError = (problem: LinkProblem): LinkError => ({
   offersReload: mayBeNewer(problem),
 });
 
+type OwnVisit = Pick<Visit, 'futures' | 'shared' | 'texts'>;
+
 /** The fragment that `goToOwnRun` has asked the browser for, until it opens. */
 let ownHash: string | null = null;
 
@@ -152,7 +156,7 @@ export function goToOwnRun(link: string): void {
 export async function openLink(
   session: Session,
   hash: string,
-  visit: Pick<Visit, 'futures' | 'shared' | 'texts'> | null = null,
+  visit: OwnVisit | null = null,
 ): Promise<LinkError | null> {
   const isOwn = visit !== null || hash === ownHash;
   ownHash = null;
@@ -198,34 +202,56 @@ export async function openLink(
     session.store.setState({ linkWithCode: `#${encodeLink(link)}`, dialog: 'code' });
     return null;
   }
+  const { store } = session;
+  const outcome = await asOutsideMove(store, () =>
+    showMoment(session, { ...link, preset: link.preset ?? preset }, read.scenario, visit, isOwn),
+  );
+  if (outcome === 'failed')
+    return { message: () => t`The engine couldn’t load its scenario. Reload the page to try again.`, text: null };
+  if (outcome === 'elsewhere') return null;
+  const { step } = store.getState();
+  if (target.isStopGone) notify(store, { tone: 'warning', ...goneStopTexts(), action: null });
+  const fingerprint = link.fingerprint === null ? null : await session.fingerprint();
+  if (store.getState().step === step) warnIfMomentDiffers(session, link, fingerprint);
+  return null;
+}
+
+/** Loads a link's run, and shows its moment and view. The result is `elsewhere` if the page shows something else. */
+async function showMoment(
+  session: Session,
+  link: Link,
+  scenario: Scenario,
+  visit: OwnVisit | null,
+  isOwn: boolean,
+): Promise<'shown' | 'elsewhere' | 'failed'> {
   const step = Math.min(link.cursor?.step ?? 0, MAX_LINK_STEPS);
-  await session.load(read.scenario, {
-    preset: link.preset ?? preset,
+  await session.load(scenario, {
+    preset: link.preset,
     keepsUrl: true,
-    ...(visit?.texts && { texts: unpackTexts(visit.texts, read.scenario) }),
+    ...(visit?.texts && { texts: unpackTexts(visit.texts, scenario) }),
     cursor: link.cursor ? { step } : { stop: link.stop ?? 0 },
   });
   const { store } = session;
-  const isOpen = (): boolean => store.getState().scenario.script === read.scenario.script;
+  const isOpen = (): boolean => store.getState().scenario.script === scenario.script;
   // A typed link can have both. Its stops then count from its moment.
-  if (link.cursor && link.stop && isOpen() && !session.isLoading() && countStops(read.scenario.script) > 0)
+  if (link.cursor && link.stop && isOpen() && !session.isLoading() && countStops(scenario.script) > 0)
     await session.seekStop((store.getState().world?.director.stop?.number ?? 0) + link.stop);
   // Rebuild the branches immediately, before the user can change the run.
   const branches = visit?.futures;
   if (branches && isOpen() && !session.isLoading()) await session.regrow(branches);
   const shown = store.getState();
-  if (shown.world === null || shown.fault) {
-    return { message: () => t`The engine couldn’t load its scenario. Reload the page to try again.`, text: null };
+  if (shown.world === null || shown.fault) return 'failed';
+  if (!isOpen()) return 'elsewhere'; // the user has opened something else
+  const task = isOwn || session.isLoading() ? null : findSpoiledTask(shown);
+  if (task !== null) {
+    await openUntriedTask(session, task);
+    return 'elsewhere';
   }
-  if (!isOpen()) return null; // the user has opened something else
   showView(store, { ...link, preset: shown.preset });
   store.setState((state) => ({ shared: isOwn ? (visit?.shared ?? null) : sharedMoment(state) }));
   if (!visit && selectShared(store.getState())) showSharedViewOnPhone(store);
   else if (hidesSelection(store.getState())) store.setState({ tab: 'inspector' });
-  if (target.isStopGone) notify(store, { tone: 'warning', ...goneStopTexts(), action: null });
-  const fingerprint = link.fingerprint === null ? null : await session.fingerprint();
-  if (store.getState().step === shown.step) warnIfMomentDiffers(session, link, fingerprint);
-  return null;
+  return 'shown';
 }
 
 /**

@@ -9,6 +9,7 @@ import { sentences } from '../../wording/text/richText.ts';
 import type { CountedTry, PageState } from '../store/store.ts';
 import type { LessonPhase } from './lesson.ts';
 import { selectHasGivenUpGoal, selectIsGraded, selectLessonHelp } from './lessonHelp.ts';
+import { showsSendersMoves } from './replay.ts';
 
 /** Null if tries don't count, if the first one is still to come, or until the stored ones have been read. */
 export const selectCountedTry = (state: PageState): CountedTry | null =>
@@ -21,6 +22,8 @@ const selectRevealedChoice = (state: PageState): number | null => state.world?.d
 export function selectRightChoice(state: PageState): number | null {
   const revealed = selectRevealedChoice(state);
   if (revealed === null || !selectIsGraded(state) || state.firstTry?.isGivenUp) return revealed;
+  // An embedding page can show the answer to a question that has had no try. A link that opens will go back to it.
+  if (state.firstTry === null && state.triesStatus !== 'unread' && state.outsideMoves === 0) return revealed;
   return state.firstTry?.right ?? null;
 }
 
@@ -64,6 +67,8 @@ export function tryLabel(state: PageState, phase: LessonPhase): string | null {
 export function selectCountedTryNote(state: PageState): string {
   const first = selectCountedTry(state);
   const stop = state.world?.director.stop;
+  if (!first && stop?.isReached && selectIsGraded(state) && showsSendersMoves(state))
+    return t`These moves came with the link, so they don’t count as your try.`;
   if (!first || !stop) return '';
   if (first.isGivenUp) return t`You gave this up, so you get no point for it.`;
   if (stop.action.do === 'goal') return stop.isReached ? '' : t`You’ve already reached this goal, and that try counts.`;

@@ -13,6 +13,7 @@ import { lessonTexts } from '../announcer/lessonTexts.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
+import { showArea } from '../store/view.ts';
 import { selectCountedTryNote, selectFirstAnswerVerdict, selectIsAnswerRight } from './countedTry.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
@@ -43,6 +44,7 @@ const ANIMATED_TEXT = LESSON_TEXT.replace('reveal', 'wait 100\nreveal');
 /** A new page with the same browser storage, as after a reload. */
 async function page(text: string, stop: number, isPreview = false, grader = engine) {
   const { session, state } = testSession();
+  showArea('learn', session.store);
   watchFirstTries(session.store, grader);
   await session.load(read(text), { isPreview });
   await session.seekStop(stop);

@@ -10,8 +10,9 @@ import { printUserCommand } from '../../scenario/print.ts';
 import { isLoadFailure } from '../session/loadFailure.ts';
 import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
 import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
-import { selectUserCommands } from '../store/selectors.ts';
+import { selectArea, selectUserCommands } from '../store/selectors.ts';
 import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
+import { showsSendersMoves } from './replay.ts';
 import { selectRewoundFrom, stateAtStop } from './rewind.ts';
 import { currentLessonId } from './route.ts';
 
@@ -67,8 +68,11 @@ export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
   return first;
 }
 
-/** Returns what the reader has done at the shown stop, or null if nothing counts yet. */
-function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null {
+/**
+ * Returns what the reader has done at the shown stop, or null if nothing counts yet. `isOwnResult` says whether a shown
+ * answer or a reached goal is the reader's doing.
+ */
+function seenTry(state: PageState, isOwnResult: boolean): FirstTry | null {
   const { world, lessonHelp } = state;
   const stop = world?.director.stop;
   if (!world || !stop || world.director.handStep !== null) return null;
@@ -76,12 +80,12 @@ function seenTry(state: PageState, wasSolvedForReader: boolean): FirstTry | null
   const moves = printedMoves(state);
   if (stop.action.do === 'goal') {
     if (hints > stop.action.hints.length) return { stop: stop.number, moves: null };
-    return stop.isReached && !wasSolvedForReader ? { stop: stop.number, moves } : null;
+    return stop.isReached && isOwnResult ? { stop: stop.number, moves } : null;
   }
   if (stop.action.do !== 'question') return null;
   const right = stop.right === null ? {} : { right: stop.right + 1 };
   if (choice !== null) return { stop: stop.number, choice: choice + 1, moves, ...right };
-  return stop.right === null ? null : { stop: stop.number, moves: null, ...right };
+  return stop.right !== null && isOwnResult ? { stop: stop.number, moves: null, ...right } : null;
 }
 
 function findFirstTry(state: PageState, isNew: boolean): CountedTry | null {
@@ -141,6 +145,9 @@ function tickIfPassed(open: OpenLesson): void {
 const hasLeftOrGoneBack = (before: PageState, state: PageState): boolean =>
   state.step < before.step || state.world?.director.stop?.number !== before.world?.director.stop?.number;
 
+/** A try can begin or end with a change of these fields, or of the lesson's stop. */
+const WATCHED_FIELDS = ['lessonHelp', 'hasArrived', 'rewoundFrom', 'playing', 'outsideMoves', 'screen'] as const;
+
 /** A choice counts from the click on, because the run then shows what happens. */
 export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
   /** The furthest stop that each branch has shown. A jump past a goal puts its solution on the branch. */
@@ -149,13 +156,23 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
   let checking = new Set<number>();
   /** The `isNew` of the try at the stop shown. */
   let isNew = false;
+  /** The question at which the lesson has waited for the reader. Only there can a press of theirs reveal an answer. */
+  let askedStop: number | null = null;
 
   function record(state: PageState): void {
-    const stop = state.world?.director.stop?.number ?? 0;
+    const shown = state.world?.director.stop;
+    const stop = shown?.number ?? 0;
     furthest.set(state.branch, Math.max(stop, furthest.get(state.branch) ?? 0));
+    // Play shows no tasks, although it can run a lesson's text.
+    const isReadersTurn = state.outsideMoves === 0 && selectArea(state) === 'learn';
+    if (!isReadersTurn) askedStop = null;
     if (!state.hasArrived || selectRewoundFrom(state)) return;
-    const isQuestion = state.world?.director.stop?.action.do === 'question';
-    const seen = seenTry(state, furthest.get(state.branch) !== stop);
+    const isQuestion = shown?.action.do === 'question';
+    if (isReadersTurn && isQuestion && shown.right === null && !state.playing) askedStop = stop;
+    const isOwnResult = isQuestion
+      ? askedStop === stop
+      : isReadersTurn && furthest.get(state.branch) === stop && !showsSendersMoves(state);
+    const seen = seenTry(state, isOwnResult);
     if (seen && !tryAt(attemptAt(state), stop)) isNew = true;
     const first = seen ? recordTry(state, seen) : isQuestion && tryAt(attemptAt(state), stop);
     if (!first || !isQuestion || !isHomework(state)) return;
@@ -204,14 +221,20 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
     if (isOtherLesson) {
       furthest.clear();
       checking = new Set();
+      askedStop = null;
     }
     const hasLeftTry = isOtherLesson || hasLeftOrGoneBack(stateAtStop(before), stateAtStop(state));
     if (hasLeftTry) isNew = false;
     // A choice in the lesson before must not count in this one.
     if (isOtherLesson && !state.isPreview && state.lessonHelp !== NO_LESSON_HELP)
       return store.setState({ lessonHelp: NO_LESSON_HELP });
-    const parts = (one: PageState) => [one.world?.director.stop, one.lessonHelp, one.hasArrived, one.rewoundFrom];
-    if ((hasLeftTry && state.firstTry?.isNew) || parts(state).some((part, i) => part !== parts(before)[i])) update();
+    const isOtherStop = state.world?.director.stop !== before.world?.director.stop;
+    if (
+      isOtherStop ||
+      (hasLeftTry && state.firstTry?.isNew) ||
+      WATCHED_FIELDS.some((key) => state[key] !== before[key])
+    )
+      update();
   });
 }
 

@@ -1,11 +1,19 @@
 // A replay is a link to a lesson that includes somebody's user commands. It opens before the first command.
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { selectUserCommands } from '../store/selectors.ts';
+import { selectCommandsJson } from '../store/shared.ts';
 import type { PageState } from '../store/store.ts';
+import { movesSinceStop } from './solvedGoal.ts';
 
 /** Whether the current branch's user commands came from the scenario text, not from this reader. */
 export function isLessonReplay({ scenario, branches, branch }: PageState): boolean {
   return branch === branches[0]?.id && /^by hand$/m.test(scenario.source ?? '');
+}
+
+/** Whether the run has moves at its last stop, and all of them are those that came with somebody's link. */
+export function showsSendersMoves(state: PageState): boolean {
+  const isAsSent = isLessonReplay(state) && state.shared?.commands === selectCommandsJson(state);
+  return isAsSent && movesSinceStop(state).length > 0;
 }
 
 const playedScripts = new WeakSet<Scenario['script']>();

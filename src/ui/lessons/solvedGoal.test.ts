@@ -21,7 +21,7 @@ async function afterMoves(goal: string, moves: string, next = 'stop Next.') {
   const page = testSession();
   const opening = 'raft 1\ntimeout n1\nawait leader n1\ncrash n4, n5';
   const text = `${opening}\ngoal Do it. {\nreach now > 200\n${goal}\n}\nwait 50\n${next}\nend`;
-  await page.session.load(read(text), { isPreview: true });
+  await page.session.load(read(text), { isPreview: true, screen: { kind: 'editor' } });
   watchFirstTries(page.session.store, { replayToStop: vi.fn(), trial: vi.fn() });
   await page.session.seekStop(1);
   for (const command of read(`raft 1\n${moves}`).script.flatMap(({ action }) => actionCommands(action)))

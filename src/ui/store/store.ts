@@ -229,6 +229,8 @@ export interface PageState extends RunStory {
   /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
   readonly firstTry: CountedTry | null;
   readonly triesStatus: TriesStatus;
+  /** The number of moves in progress that the reader hasn't made: a link that opens, or a command of an embedding page. */
+  readonly outsideMoves: number;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
   readonly rewoundFrom: {
     readonly world: World;
@@ -316,6 +318,7 @@ export const createPageStore = () =>
         lessonHelp: NO_LESSON_HELP,
         firstTry: null,
         triesStatus: 'unread',
+        outsideMoves: 0,
         rewoundFrom: null,
         draft: null,
         texts: NO_TEXTS,

@@ -12,6 +12,7 @@ import { prefersReducedMotion } from '../../browser/useMedia.ts';
 import { lessonState } from '../../lessons/lesson.ts';
 import { goBack, goForward, goOnOrGiveUp } from '../../lessons/lessonControl.ts';
 import { selectLessonHelp } from '../../lessons/lessonHelp.ts';
+import { asOutsideMove } from '../../lessons/outsideMove.ts';
 import { stateAtStop } from '../../lessons/rewind.ts';
 import { selectArea, selectIsSheetOpen, selectOpenSheet } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
@@ -185,7 +186,7 @@ async function runCommand(command: EmbedCommand): Promise<void> {
   if (sheet?.kind === 'answer' && command.raft !== 'open') return runInClip(command, sheet);
   switch (command.raft) {
     case 'play':
-      return session.play();
+      return asOutsideMove(pageStore, session.play);
     case 'pause':
       return session.pause();
     case 'next':
@@ -193,7 +194,7 @@ async function runCommand(command: EmbedCommand): Promise<void> {
     case 'back':
       return goBack();
     case 'seek':
-      return session.seek(cursorOf(command));
+      return asOutsideMove(pageStore, () => session.seek(cursorOf(command)));
     case 'open': {
       const error = await openLink(session, command.link.replace(/^[^#]*#/, ''));
       if (error) post({ raft: 'error', message: inEnglish(error.message) });

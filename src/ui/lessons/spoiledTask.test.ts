@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { propertySuites } from '../../../scripts/suites.ts';
+import { LESSONS } from '../../content/lessons/lessons.ts';
+import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import { LESSON_TEXT } from '../../homework/homework.fixture.ts';
+import { encodeLink } from '../../links/link.ts';
+import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../scenario/forStudents.ts';
+import { currentLink, openLink } from '../app/permalink.ts';
+import { read, testSession } from '../session/page.fixture.ts';
+import { showArea } from '../store/view.ts';
+import { selectCountedTryNote, selectRightChoice } from './countedTry.ts';
+import { attemptAt, watchFirstTries } from './firstTries.ts';
+import { LESSON_WAIT_KINDS } from './lesson.ts';
+import { asOutsideMove } from './outsideMove.ts';
+
+let stored: Map<string, string>;
+
+beforeEach(() => {
+  stored = new Map();
+  const getItem = (key: string) => stored.get(key) ?? null;
+  vi.stubGlobal('localStorage', { getItem, setItem: (key: string, text: string) => stored.set(key, text) });
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const HOMEWORK = `${LESSON_TEXT}${FOR_STUDENTS_LINE}\n`;
+const CRASH = { type: 'crash', nodes: [{ kind: 'id', id: 'n2' }] } as const;
+
+/** Returns the link to the moment after a number of the sender's presses. The sender solves each goal. */
+async function sentLink(text: string, presses: number, preset: string | null = null, area: 'learn' | 'play' = 'learn') {
+  const { session, state } = testSession();
+  showArea(area, session.store);
+  await session.load(read(text), { preset, cursor: { stop: 1 } });
+  for (let press = 0; press < presses; press++) {
+    const stop = state().world?.director.stop;
+    if (stop?.action.do === 'goal' && !stop.isReached) await session.solve();
+    await session.jump(LESSON_WAIT_KINDS, true);
+  }
+  return { link: encodeLink(currentLink(state())), step: state().step, stop: state().world?.director.stop, session };
+}
+
+/** With `isFirstPage`, the tries are watched only after the link has opened, as when the page starts. */
+async function receive(link: string, isFirstPage = false) {
+  const { session, state } = testSession();
+  const watch = () => watchFirstTries(session.store, { replayToStop: vi.fn(), trial: async () => 'No worker.' });
+  if (!isFirstPage) watch();
+  expect(await openLink(session, link)).toBeNull();
+  if (isFirstPage) watch();
+  return { session, state, tries: () => attemptAt(state()).tries, stop: () => state().world?.director.stop };
+}
+
+for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 120 }))
+  it('no link records a try, and only one that shows a task’s end opens elsewhere', suite, async () => {
+    const builtIn = LESSONS.find(({ id }) => id === 'log-and-commit')!;
+    const lesson = fc.constantFrom(
+      { text: HOMEWORK, preset: null, counts: true },
+      { text: LESSON_TEXT, preset: null, counts: true },
+      { text: chapterQuiz('logs', 7), preset: null, counts: true },
+      { text: `${builtIn.text}\n${FOR_STUDENTS_LINE}\n`, preset: builtIn.id, counts: true },
+      { text: builtIn.text, preset: builtIn.id, counts: false },
+      { text: `${LESSON_TEXT}${FOR_LECTURE_LINE}\n`, preset: null, counts: false },
+    );
+    const property = fc.asyncProperty(lesson, fc.nat(12), fc.boolean(), async (source, presses, isFirstPage) => {
+      const sent = await sentLink(source.text, presses, source.preset);
+      const { state, stop } = await receive(sent.link, isFirstPage);
+      const isSpoiled = source.counts && (sent.stop?.right !== null || sent.stop.isReached);
+      expect([stored.size, stop()?.number, state().notices.length]).toEqual([0, sent.stop?.number, Number(isSpoiled)]);
+      if (isSpoiled) expect(stop()).toMatchObject({ step: state().step, right: null, isReached: false });
+      else expect(state().step).toBe(sent.step);
+    });
+    await fc.assert(property, runs);
+  });
+
+it('the receiver’s own answer, move and giving up then count', async () => {
+  const question = await receive((await sentLink(HOMEWORK, 2)).link);
+  expect(question.state().notices).toMatchObject([{ title: expect.stringContaining('opens at the task’s start') }]);
+  question.session.store.setState({ lessonHelp: { stop: 2, choice: 0, hints: 0 } });
+  await (await receive((await sentLink(HOMEWORK, 4)).link)).session.perform(CRASH);
+  const last = await receive((await sentLink(HOMEWORK, 6)).link);
+  await last.session.jump(['answer'], true);
+  expect(last.tries()).toMatchObject([
+    { stop: 2, choice: 1 },
+    { stop: 3, moves: [expect.stringContaining('crash n2')] },
+    { stop: 4, moves: null },
+  ]);
+});
+
+it('a task that has had its try opens at the link’s moment, and the try stays', async () => {
+  const sent = await sentLink(HOMEWORK, 2);
+  await (await receive(sent.link)).session.jump(['answer'], true);
+  const before = new Map(stored);
+  const { state } = await receive(sent.link);
+  expect([state().step, state().notices, stored]).toEqual([sent.step, [], before]);
+});
+
+it('a replay of the sender’s moves is no try, but the same move of the reader is one', async () => {
+  const sender = await sentLink(HOMEWORK, 4);
+  await sender.session.seek({ step: sender.stop!.step });
+  const { session, state, tries, stop } = await receive(encodeLink(currentLink(sender.session.store.getState())));
+  await session.jump(['reached'], true);
+  expect([stop()?.isReached, tries(), selectCountedTryNote(state())]).toEqual([
+    true,
+    [],
+    'These moves came with the link, so they don’t count as your try.',
+  ]);
+  await session.seek({ step: stop()!.step });
+  await session.perform(CRASH);
+  expect(tries()).toMatchObject([{ stop: 3 }]);
+});
+
+it('a lesson’s text in Play opens at its moment, and spends no try there', async () => {
+  const sent = await sentLink(LESSON_TEXT, 2, null, 'play');
+  const { session, state } = await receive(sent.link);
+  expect(state().step).toBe(sent.step);
+  await session.seekStop(4);
+  await session.jump(['answer'], true);
+  expect(stored.size).toBe(0);
+  const homework = await receive((await sentLink(HOMEWORK, 2, null, 'play')).link);
+  expect([homework.stop()?.right, homework.state().screen.kind]).toEqual([null, 'lesson']);
+});
+
+it('an embedding page can show an answer without giving it up', async () => {
+  const { step } = await sentLink(HOMEWORK, 2);
+  const { session, state, tries } = await receive((await sentLink(HOMEWORK, 1)).link);
+  await asOutsideMove(session.store, () => session.seek({ step }));
+  expect([selectRightChoice(state()), tries()]).toEqual([0, []]);
+});

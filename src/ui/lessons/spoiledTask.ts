@@ -1,0 +1,33 @@
+// Keeps a link from showing the answer or the solution of a task that its reader hasn't tried yet.
+import { reparse } from '../../scenario/sourceText.ts';
+import { t } from '../../translations/translate.ts';
+import { notify } from '../session/notices.ts';
+import type { Session } from '../session/session.ts';
+import { selectArea } from '../store/selectors.ts';
+import type { PageState } from '../store/store.ts';
+import { showArea } from '../store/view.ts';
+import { attemptAt, isHomework } from './firstTries.ts';
+import { selectIsSourceHidden } from './hiddenSource.ts';
+import { selectIsGoalSolved } from './solvedGoal.ts';
+
+/** Returns the stop of the task whose answer or solution is shown, if it counts and has had no try. Otherwise null. */
+export function findSpoiledTask(state: PageState): number | null {
+  const { stop, handStep } = state.world?.director ?? {};
+  if (!stop || handStep !== null || state.step === stop.step || !isHomework(state)) return null;
+  // In Play, an author's lesson is a scenario like any other.
+  if (selectArea(state) !== 'learn' && !selectIsSourceHidden(state)) return null;
+  const isShown = stop.right !== null || stop.isReached || selectIsGoalSolved(state);
+  return isShown && !attemptAt(state).tries.some((first) => first.stop === stop.number) ? stop.number : null;
+}
+
+/** Loads the open lesson again, without the sender's moves and notes, at the start of a task. */
+export async function openUntriedTask({ store, load }: Session, stop: number): Promise<void> {
+  const { scenario, preset } = store.getState();
+  const read = reparse(scenario);
+  if (!read.ok) return;
+  showArea('learn', store);
+  await load(read.scenario, { preset, keepsUrl: true, cursor: { stop } });
+  if (store.getState().scenario.script !== read.scenario.script) return;
+  const title = t`The link would give this task away, so it opens at the task’s start.`;
+  notify(store, { tone: 'info', title, detail: '', action: null });
+}
