@@ -270,11 +270,14 @@ export function createSession({
   async function skipSolvedGoal(): Promise<void> {
     if (!isGoalSolved(getState())) return;
     pause();
-    await remote.settled(); // playback or an earlier press may be about to arrive
-    const isSolved = (): boolean => remote.isIdle() && isGoalSolved(getState());
+    const isSolved = (): boolean => isGoalSolved(getState());
     const goal = (): LessonStop | null => getState().world?.director.stop ?? null;
     const isReached = (): boolean => goal()?.isReached === true;
+    // Playback or an earlier press may be about to arrive, and a view may have sent a query since.
+    do await remote.settled();
+    while (!remote.isIdle());
     if (isSolved() && !isReached()) await navigation.jump(['reached'], true);
+    while (!remote.isIdle()) await remote.settled();
     if (!isSolved()) return;
     // If the move never reaches the goal, the reader gets another try.
     await (isReached() ? navigation.jump(['stop', 'end'], true) : seek({ step: goal()?.step ?? 0 }));
