@@ -1,7 +1,7 @@
 // Homework that is opened again shows what is done, and gives the grader's verdicts.
 import type { Page } from '@playwright/test';
 import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
-import { delayRequest, expect, type Playground, test } from '../support/fixtures.ts';
+import { delayRequest, expect, offeredLink, type Playground, test } from '../support/fixtures.ts';
 import { homeworkAt, storedTries } from '../support/storedWork.ts';
 
 const TEXT = LESSON_TEXT.replace('solve crash n2', 'solve crash any follower');
@@ -119,4 +119,30 @@ test('nothing untrue is shown on the way to a verdict or a score', { tag: '@phon
     bringGrader();
     await expect(headline).toHaveText('Questions: 2 of 2 right');
   });
+});
+
+test('a classmate’s link to the answer opens at the question, and spends no try', async ({ page }) => {
+  await reopen(page, 2);
+  await press(page, 'Two');
+  await expect(label(page)).toHaveText('Not quite');
+  await press(page, 'Share this moment');
+  const link = await offeredLink(page);
+  await page.goto('./THIRD-PARTY-NOTICES.txt');
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => void storage.clear()));
+  await page.goto(link);
+  await expect(page.locator('.notice')).toContainText('opens at the task’s start');
+  await expect(label(page)).toHaveText('What do you think?');
+  expect(await storedTries(page)).toEqual([]);
+  await press(page, 'One');
+  await expect(label(page)).toHaveText('Right!');
+});
+
+test('a goal’s request is in the client’s menu and inspector', { tag: '@phone-only' }, async ({ playground, page }) => {
+  const goal = 'goal Write x = 5. {\nreach value x=5 on servers\nsolve call c1 put x 5\n}\nstop All have x = 5.\n';
+  await page.goto(`./${homeworkAt(`raft 1\nnodes 3\ntimeout n1\nawait leader n1\n${goal}`, 1)}`);
+  await playground.node('c1').tap();
+  await expect(page.getByRole('menuitem', { name: /^Put/ })).toHaveText(['Put x 5']);
+  await page.getByRole('menuitem', { name: 'Inspect' }).tap();
+  await press(page, 'Put x 5');
+  await expect.poll(() => storedTries(page)).toMatchObject([{ moves: [expect.stringContaining('put x 5')] }]);
 });

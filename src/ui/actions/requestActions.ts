@@ -1,40 +1,50 @@
 // The requests in the menus of a client and of a server.
 
+import type { KvOpType } from '../../model/kv/kv.ts';
 import { unusedValue } from '../../model/kv/unusedValue.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import type { ClerkNode, Node, ServerNode, World } from '../../model/world.ts';
 import { DEFAULT_WORKLOAD } from '../../scenario/bounds.ts';
+import { printRequest } from '../../scenario/printCommand.ts';
 import { later, t, verbatim } from '../../translations/translate.ts';
+import { capitalize } from '../../wording/text/richText.ts';
 import { type ActionOffer, selectorForId, type TargetAction } from './action.ts';
 import { freeClerk } from './clientActions.ts';
+import { goalCalls, goalEntryValues } from './goalRequests.ts';
 import { entryCommand, isPlainRaft, nextEntryValue } from './plainEntry.ts';
 
 export const REQUESTS = [
   {
     id: 'put',
     label: later`Put x`,
-    offer: (clerk, world) => ({
-      label: t`Put x ${unusedValue(world, clerk)}`,
-      fullLabel: t`Send put x ${unusedValue(world, clerk)} from ${clerk.id}`,
-      about: t`Sends a request to set x to this value.`,
-      command: put(world, clerk, null),
-      unavailable: isDown(clerk),
-    }),
+    offer: (clerk, world) =>
+      hasGoalCall(world, clerk, 'put')
+        ? null
+        : {
+            label: t`Put x ${unusedValue(world, clerk)}`,
+            fullLabel: t`Send put x ${unusedValue(world, clerk)} from ${clerk.id}`,
+            about: t`Sends a request to set x to this value.`,
+            command: put(world, clerk, null),
+            unavailable: isDown(clerk),
+          },
   },
   {
     id: 'get',
     label: later`Get x`,
-    offer: (clerk) => ({
-      fullLabel: t`Send get x from ${clerk.id}`,
-      about: t`Sends a request for the value of x.`,
-      command: {
-        type: 'call',
-        clerk: selectorForId(clerk.id),
-        call: { type: 'get', key: 'x', value: '', expected: null },
-        via: null,
-      },
-      unavailable: isDown(clerk),
-    }),
+    offer: (clerk, world) =>
+      hasGoalCall(world, clerk, 'get')
+        ? null
+        : {
+            fullLabel: t`Send get x from ${clerk.id}`,
+            about: t`Sends a request for the value of x.`,
+            command: {
+              type: 'call',
+              clerk: selectorForId(clerk.id),
+              call: { type: 'get', key: 'x', value: '', expected: null },
+              via: null,
+            },
+            unavailable: isDown(clerk),
+          },
   },
   {
     id: 'give-up',
@@ -74,6 +84,39 @@ export const REQUESTS = [
   },
 ] as const satisfies readonly TargetAction<ClerkNode>[];
 
+const hasGoalCall = (world: World, { id }: ClerkNode, type: KvOpType): boolean =>
+  goalCalls(world, id).some(({ call }) => call.type === type);
+
+/** An item for one of the open goal's `solve` lines. */
+export type GoalAction<Target> = TargetAction<Target> & { readonly id: `goal-${number}` };
+
+/** Returns the requests of the open goal. They take the place of the client's default request of the same operation. */
+export function goalRequests(world: World, { id }: ClerkNode): readonly GoalAction<ClerkNode>[] {
+  return goalCalls(world, id).map((command, index) => ({
+    id: `goal-${index}`,
+    label: later`Requests`,
+    offer: (clerk) => {
+      const request = printRequest(command);
+      return {
+        label: capitalize(request),
+        fullLabel: t`Send ${request} from ${clerk.id}`,
+        about: t`Sends this request to the cluster.`,
+        command,
+        unavailable: isDown(clerk),
+      };
+    },
+  }));
+}
+
+/** Returns the entries of the open goal. In a cluster without clients, they take the place of the default entry. */
+export function goalEntries(world: World, { id }: ServerNode): readonly GoalAction<ServerNode>[] {
+  return goalEntryValues(world, id).map((value, index) => ({
+    id: `goal-${index}`,
+    label: later`Requests`,
+    offer: (server) => entryOffer(server, value),
+  }));
+}
+
 export const isDown = ({ id, health }: Node): string | null => (health === 'down' ? t`${id} is down` : null);
 
 /** Builds a put command. If `first` is set, the client asks that server first. */
@@ -88,10 +131,9 @@ function put(world: World, clerk: ClerkNode | undefined, first: ServerNode | nul
 }
 
 /** Only a server that thinks that it leads takes an entry. */
-function entryOffer(server: ServerNode, world: World): ActionOffer | null {
+function entryOffer(server: ServerNode, value: string): ActionOffer | null {
   const { id, health, raft } = server;
   if (health === 'down' || raft.role.kind !== 'leader') return null;
-  const value = nextEntryValue(world);
   return {
     label: t`Write “${value}” here`,
     fullLabel: t`Write “${value}” to ${id}`,
@@ -106,7 +148,8 @@ export const REQUEST_HERE = [
     id: 'send',
     label: later`Send put x here`,
     offer: (server, world) => {
-      if (isPlainRaft(world.setup)) return entryOffer(server, world);
+      if (isPlainRaft(world.setup))
+        return goalEntryValues(world, server.id).length > 0 ? null : entryOffer(server, nextEntryValue(world));
       const clerk = freeClerk(world);
       const text = verbatim`put x ${unusedValue(world, clerk)}`;
       return {

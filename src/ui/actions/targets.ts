@@ -1,6 +1,6 @@
 // Builds the context menu for each kind of target: node, message, link, group or cluster.
 import { nodeOf, type World } from '../../model/world.ts';
-import { t } from '../../translations/translate.ts';
+import { later, t } from '../../translations/translate.ts';
 import { groupName } from '../../wording/shards/groupNames.ts';
 import type { Selection } from '../store/store.ts';
 import type { ActionOffer, MenuSection } from './action.ts';
@@ -8,6 +8,7 @@ import { CLUSTER_MENU } from './clusterActions.ts';
 import { GROUP_MENU, shardMenu } from './groupActions.ts';
 import { LINK_MENU, MESSAGE_MENU } from './networkActions.ts';
 import { CLERK_MENU, JOB_NODE_MENU, SERVER_MENU } from './nodeActions.ts';
+import { type GoalAction, goalEntries, goalRequests } from './requestActions.ts';
 
 /** Something that has a menu: what can be selected, or the cluster as a whole. */
 export type MenuTarget = Selection | { readonly kind: 'cluster' };
@@ -26,7 +27,7 @@ type Menu =
   | ReturnType<typeof shardMenu>
   | typeof CLUSTER_MENU;
 
-export type TargetActionId = Menu[number]['actions'][number]['id'];
+export type TargetActionId = Menu[number]['actions'][number]['id'] | GoalAction<never>['id'];
 
 /** An action as it's offered for one target at one moment. */
 export interface OfferedAction extends Required<ActionOffer> {
@@ -72,11 +73,13 @@ function nodeMenu(world: World, id: string): readonly OfferedSection[] {
   switch (node.kind) {
     case 'server':
       return [
-        ...offers(world, SERVER_MENU, node),
+        ...offers(world, [{ title: later`Requests`, actions: goalEntries(world, node) }, ...SERVER_MENU], node),
         ...(world.setup.shards > 0 ? offers(world, GROUP_MENU, node.group) : []),
       ];
-    case 'clerk':
-      return offers(world, CLERK_MENU, node);
+    case 'clerk': {
+      const [{ title, actions }, ...others] = CLERK_MENU;
+      return offers(world, [{ title, actions: [...goalRequests(world, node), ...actions] }, ...others], node);
+    }
     default:
       return offers(world, JOB_NODE_MENU, node);
   }

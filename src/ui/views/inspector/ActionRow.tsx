@@ -26,12 +26,14 @@ export function ActionRow({ target, ids }: { readonly target: MenuTarget; readon
   const isRecording = usePage(selectIsRecording);
   if (!world || isRecording) return null; // A recording can't be changed.
   const menu = contextMenuFor(world, target);
+  // The requests of a lesson's open goal come first.
+  const goalIds = menu.flatMap(({ actions }) => actions.map(({ id }) => id)).filter((id) => id.startsWith('goal-'));
   const name = JSON.stringify(target);
   const reason = (tried?.name === name && findAction(menu, tried.id)?.unavailable) || null;
   return (
     <div className="action-row">
       <div className="main-actions">
-        {ids.map((id, index) => {
+        {[...goalIds, ...ids].map((id, index) => {
           const action = findAction(menu, id);
           const remember = () => setTried(action?.unavailable ? { id, name } : null);
           return action ? (
