@@ -103,8 +103,8 @@ it.each([
   ['heal', true],
 ])('the tutorial’s goal after `%s` is reached: %s', (move, isReached) => {
   const parts = [...readFileSync('docs/teach/write-a-lesson.md', 'utf8').matchAll(/^```text\n(.*?)^```/gms)];
-  const { page, world, runOn } = atFirstGoal(parts.map(([, text]) => text).join(''));
+  const { page, runOn } = atFirstGoal(parts.map(([, text]) => text).join(''));
   page.perform(actionCommands(read(`raft 1; ${move}`).script[0]!.action)[0]!);
   runOn();
-  expect(world().director.stop?.isReached).toBe(isReached);
+  expect(page.state().milestones.some(({ kind }) => kind === 'reached')).toBe(isReached);
 });
