@@ -6,6 +6,7 @@ import { lessonTemplate } from '../../content/lessons/template.ts';
 import { byHandLines, scriptText } from '../../engine/tests/randomScript.fixture.ts';
 import { runTrial } from '../../engine/trials/trial.ts';
 import { read } from '../session/page.fixture.ts';
+import { nextHistory } from '../store/texts.ts';
 import { crash, editorWith, runLines } from './editor.fixture.ts';
 import { lineMarks, lineNotes, verdictOf } from './marks.ts';
 import { selectOtherDraft } from './scriptText.ts';
@@ -195,5 +196,49 @@ describe('running to a breakpoint right after an edit', () => {
     stop();
     expect(state().step).toBe(0);
     await settle();
+  });
+});
+
+describe('a run that opens in place of the script keeps its moment', () => {
+  const SCRIPT = 'raft 1\nawait leader\ncall c1 put x 1\nawait answered';
+
+  /** The check of the old text ends after the page has asked for the other run, and before the engine has answered. */
+  async function stepAfterOpening(prepare: (editor: Awaited<ReturnType<typeof editorWith>>) => Promise<void>) {
+    let held: Promise<void> | null = null;
+    let endCheck = (): void => {};
+    const editor = await editorWith(SCRIPT, async (...request) => {
+      await held;
+      return runLines(...request);
+    });
+    held = new Promise((resolve) => {
+      endCheck = resolve;
+    });
+    await prepare(editor);
+    editor.hold();
+    const opening = editor.session.load(read('raft 1\nnodes 3'), { cursor: { step: 7 } });
+    endCheck();
+    await vi.waitFor(() => expect(editor.script.checks.getState()?.kind).toBe('ran'), { interval: 1 });
+    editor.release();
+    await opening;
+    await editor.settle();
+    return editor.state().step;
+  }
+
+  it('after an edit with an error', async () => {
+    const step = await stepAfterOpening(async ({ type, session }) => {
+      await type(`${SCRIPT}\ncrsh n4`, 5);
+      // The address bar drops a text that hasn't run.
+      session.store.setState(({ texts }) => ({ texts: nextHistory(texts) }));
+    });
+    expect(step).toBe(7);
+  });
+
+  it('after a click on a line that was still being checked', async () => {
+    const step = await stepAfterOpening(async ({ script, session }) => {
+      await session.perform(crash('n5'));
+      script.checks.setState(null, true);
+      script.show(4);
+    });
+    expect(step).toBe(7);
   });
 });

@@ -68,6 +68,9 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     return !isTyping && check?.text === selectScriptText(getState()) ? check : null;
   }
 
+  /** A seek would then land in that run. */
+  const isOtherRunLoading = (): boolean => session.isLoading() && loading === null;
+
   /** Lets the run and the picture catch up with the check. A long run can be played before its check is done. */
   function follow(): void {
     const moving = history.moving();
@@ -79,7 +82,7 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     if (selectIsTextAhead(getState()) && loading !== check.scenario) {
       loading = check.scenario;
       editShown = goTo(visit ?? START, check);
-    } else if (visit) void goTo(visit);
+    } else if (visit && !isOtherRunLoading()) void goTo(visit);
   }
 
   async function goTo(visit: LineVisit, edited?: Pick<FinishedCheck, 'text' | 'scenario'>): Promise<void> {
@@ -118,6 +121,8 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     // The end of a long check must not take the picture away from where the user has gone since.
     const hasMoved = state.playing || (state.step !== before.step && approached === null);
     if (wanted !== null && hasMoved && !selectIsTextAhead(state)) wanted = null;
+    // A target belongs to its text, even if that never ran.
+    if (state.texts.id !== before.texts.id) wanted = null;
     if (mayHaveOtherText(state, before) && state.screen.kind === 'play' && !state.recording)
       onRunChanged(state, before);
   });
