@@ -34,11 +34,17 @@ const capnslog = (text: string) => (s: number) => `${plain(s)} I | ${text}`;
 const zap = (msg: string) => (s: number) => JSON.stringify({ level: 'info', ts: iso(s), logger: 'raft', msg });
 const hclog = (text: string) => (s: number) => `${iso(s)} [INFO]  ${text}`;
 const ELECTED = [`${A} became leader at term 2`, `raft.node: ${A} elected leader ${A} at term 2`];
-const hashicorp = (logger: string, name: string) => [
-  hclog(`${logger}.raft: entering leader state: leader="Node at 192.0.2.1:4647 [Leader]"`),
-  hclog(`${logger}.raft: added peer, starting replication: peer=192.0.2.2:4647`),
+const LEADS = 'entering leader state: leader="Node at 192.0.2.1:4647 [Leader]"';
+/** Nomad and Consul 1.7 indent what they log, but not the lines with an arrow. */
+const hashicorp = (logger: string, name: string, indent = '') => [
+  (s: number) => indent + hclog(`${logger}.raft: ${LEADS}`)(s),
+  (s: number) => indent + hclog(`${logger}.raft: added peer, starting replication: peer=192.0.2.2:4647`)(s),
   () => `==> Starting ${name} agent...`,
 ];
+const hcjson =
+  (module: string, message: string, fields = {}) =>
+  (s: number) =>
+    JSON.stringify({ '@level': 'info', '@message': message, '@module': module, '@timestamp': iso(s), ...fields });
 
 /** Two lines of a leader, and the banner. */
 const SYSTEMS = {
@@ -46,7 +52,13 @@ const SYSTEMS = {
   'etcd 3.4 with zap': [...ELECTED, 'starting an etcd server'].map(zap),
   'etcd 3.5': [...ELECTED, 'Running: '].map(zap),
   Consul: hashicorp('agent.server', 'Consul'),
-  Nomad: hashicorp('nomad', 'Nomad'),
+  'Consul 1.7': hashicorp('agent.server', 'Consul', '    '),
+  Nomad: hashicorp('nomad', 'Nomad', '    '),
+  'Nomad with log_json': [
+    hcjson('nomad.raft', 'entering leader state', { leader: 'Node at 192.0.2.1:4647 [Leader]' }),
+    hcjson('nomad.raft', 'added peer, starting replication', { peer: '192.0.2.2:4647' }),
+    hcjson('agent', 'Starting Nomad agent...'),
+  ],
 };
 
 const leadershipOf = (...files: string[][]) => analyzeLogLines(files)[0]?.status.leadership;
@@ -68,6 +80,23 @@ it.each(Object.entries(PREFIXES))('with the prefix %s, an appended client’s lo
     const lines = [0, 600, 100, 101, end].map((s, i) => prefix(writers[i]!(s), s));
     expect.soft(leadershipOf(lines), `until ${end}`).toBe('leader');
   }
+});
+
+it.each(Object.entries(PREFIXES))('with the prefix %s, a Nomad server that has restarted runs', (_, prefix) => {
+  const logged = (s: number, text: string) => prefix(`    ${hclog(text)(s)}`, s);
+  const lines = [
+    logged(5, `nomad.raft: ${LEADS}`),
+    prefix('==> Caught signal: terminated', 600),
+    logged(600, 'nomad: shutting down server'),
+    prefix('==> Starting Nomad agent...', 605),
+    logged(605, 'nomad.raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:192.0.2.1:4647}]"'),
+    logged(605, 'nomad.raft: entering follower state: follower="Node at 192.0.2.1:4647 [Follower]" leader-id='),
+    logged(607, `nomad.raft: ${LEADS}`),
+  ];
+  expect(analyzeLogLines([lines])[0]?.status).toMatchObject({
+    leadership: 'leader',
+    members: [{ process: 'running' }],
+  });
 });
 
 it('doesn’t take the date of Consul’s build for the time of its start', () => {

@@ -11,7 +11,7 @@ import { unwrapLogLine } from './unwrapLine.ts';
 /** Each matches a line that etcd, or Consul or Nomad, logs as its process begins, also escaped in a collector's JSON. */
 export const BANNERS: Readonly<Record<LogSystem, RegExp>> = {
   etcd: /etcd Version: |"Running: \\?"|starting an etcd server/,
-  hashicorp: /==(?:>|\\u003e) Starting \w+ agent/,
+  hashicorp: /==(?:>|\\u003e) Starting \w+ agent|"@message\\?": ?\\?"Starting Nomad agent/,
 };
 
 /** A banner, and a known line of the same member that is next to it. */
@@ -53,7 +53,7 @@ export function findBanners(system: LogSystem, { name: file, texts, streams }: C
   });
 }
 
-/** Gives each banner the year of the known line above it. Consul's and Nomad's have only their prefix's time. */
+/** Gives each banner the year of the known line above it. In text, Consul's and Nomad's have only their prefix's time. */
 function dateBanners(lines: readonly LogEvent[]): LogEvent[] {
   let near = lines.find(({ kind, time }) => kind !== 'begins' && time)?.time;
   return lines.map((line) => {
