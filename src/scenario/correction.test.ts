@@ -5,6 +5,7 @@ import { correctionOf } from './correction.ts';
 import { parseErrorsOf } from './errors.fixture.ts';
 import { parse } from './parse.ts';
 import { print } from './print.ts';
+import { SETUP_WORDS } from './setupLines.ts';
 
 function printed(script: string) {
   const read = parse(`raft 1\n${script}`);
@@ -56,6 +57,17 @@ it.each([
   ['c1 put x 2', 'call c1 put x 2'],
   ['put x 2', 'call c1 put x 2'],
   ['call c1 set x 2', 'call c1 put x 2'],
+  ['set x 2', 'call c1 put x 2'],
+  ['set nodes2 3', 'call c1 put nodes2 3'],
+  ['call c1 set nodes 3', 'call c1 put nodes 3'],
+  ['set nodes 3; await leader', 'nodes 3; await leader'],
+  ['set prevote on', 'prevote on'],
+  ['set seed = 7', 'seed 7'],
+  ['Set loss to 10%', 'loss 10%'],
+  ['set check quorum on', 'check-quorum on'],
+  ['set snapshot-every 10', 'snapshot-every 10'],
+  ['set election timeout 300..600', 'election 300..600'],
+  ['await leader\nset prevote on', 'await leader\nswitch prevote on'],
   ['sleep 2s', 'wait 2s'],
   ['crash leder', 'crash leader'],
   ['crash follower', 'crash any follower'],
@@ -77,6 +89,12 @@ it.each([
   ['by hand\n@5 check leader', 'by hand\n@5 expect leader'],
   ['assert x=2 on n1', 'expect value x=2 on n1'],
 ])('corrects %j', (wrong, right) => expect(corrected(`raft 1\n${wrong}`)).toBe(`raft 1\n${right}`));
+
+it('never turns `set` before an option into a write', () => {
+  for (const option of SETUP_WORDS)
+    for (const line of [`set ${option} 3`, `set ${option} on`, `nodes 5\nheal\nset ${option} = 999999`])
+      expect(corrected(`raft 1\n${line}`) ?? '', line).not.toContain('put');
+});
 
 it('adds a missing header, and offers nothing that leaves the line wrong', () => {
   expect(corrected('nodes 3')).toBe('raft 1\nnodes 3');

@@ -204,6 +204,16 @@ function rewritten(text: string, rewrites: readonly Rewrite[], above: string): s
   return results.filter((result) => result !== text);
 }
 
+/** Matches `set` before an option of the setup, however its parts are joined. */
+const SET_OPTION = new RegExp(
+  `^set +((?:${[...SETUP_WORDS, 'pre-vote', 'no-op'].join('|').replaceAll('-', '[ _-]?')})(?:[ _-]?(?:timeout|interval))?)(?: *[=:] *| +to +| +|$)`,
+  'i',
+);
+
+/** Returns the setup line that `set nodes 3` means, or null for any other statement. */
+export const optionMeant = (statement: string): string | null =>
+  SET_OPTION.test(statement) ? statement.replace(SET_OPTION, '$1 ').trimEnd() : null;
+
 /** Limits the work of the patterns. Nobody types a longer statement by hand. */
 const MAX_CHARACTERS = 200;
 

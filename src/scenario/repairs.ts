@@ -3,7 +3,7 @@
 import { linesByHand } from '../model/scenario/byHand.ts';
 import { TRIAL_TAIL_MS } from './bounds.ts';
 import type { ScenarioError } from './errors.ts';
-import { nameMeant, rewritesOf } from './nearMisses.ts';
+import { nameMeant, optionMeant, rewritesOf } from './nearMisses.ts';
 import { parse } from './parse.ts';
 import { printExactTime } from './print.ts';
 import { synonymsOf } from './synonyms.ts';
@@ -39,6 +39,9 @@ export function repairsOf(text: string, error: ScenarioError): Repair[] {
   const statement = statementAround(text, span.from, span.from - error.column + 1);
   // Respelled as `logs`, one server's line would describe the whole cluster.
   if (/^log [ns]\d[^a-z|]*$/i.test(text.slice(statement.from, statement.to))) return joinedLogs(text, line);
+  // `set nodes 3` gets no other repair, because a write to the key `nodes` would parse too.
+  const option = optionMeant(text.slice(statement.from, statement.to));
+  if (option !== null) return [{ text: replaced(text, statement, option), line }];
   const above = text.slice(0, statement.from);
   const name = nameMeant(text.slice(span.from, span.to), above);
   const inPlace = [
