@@ -28,8 +28,13 @@ export type LineOutcome =
   /** A `note` of the script that the page doesn't show, because a command by hand came before it. */
   | { readonly kind: 'silenced' }
   /** A command that did nothing. This doesn't fail the run. `refusal` is null for a `next` that met no message, and for a repair.
-   * `needed` are the commands that would have repaired something. */
-  | { readonly kind: 'ignored'; readonly refusal: CommandRefusal | null; readonly needed?: readonly Command[] }
+   * `needed` are the commands that would have repaired something. `isByHand` marks a refused command below `by hand`. */
+  | {
+      readonly kind: 'ignored';
+      readonly refusal: CommandRefusal | null;
+      readonly needed?: readonly Command[];
+      readonly isByHand?: true;
+    }
   /** `nodes`: who led when a check of `leader` passed. */
   | { readonly kind: 'passed'; readonly nodes?: readonly NodeId[] }
   /** `spoiled`: a check of the script failed after a command by hand. Both kinds fail the run. `problem` has the actual value. */

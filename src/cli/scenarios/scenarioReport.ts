@@ -101,7 +101,8 @@ export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): str
   const idle = outcome.commandsWithoutEffect.flatMap((origin) => {
     const line = findLine(origin);
     const needed = idleRepairs.find((repair) => repair.origin === origin)?.needed;
-    return line === undefined ? [] : warningLine(line, noEffectText(refusals.get(origin) ?? null, needed));
+    const isByHand = typeof origin === 'number';
+    return line === undefined ? [] : warningLine(line, noEffectText(refusals.get(origin) ?? null, needed, isByHand));
   });
   const faults = missedFaults.flatMap(({ line, miss }) => {
     const hit = nextCommands.find((command) => command.hit && findLine(command.origin) === line)?.hit;

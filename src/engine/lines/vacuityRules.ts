@@ -6,12 +6,12 @@ import { type ClientOp, isKvOp } from '../../model/kv/kv.ts';
 import { addsText } from '../../model/kv/opTraits.ts';
 import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import { leadersOf, reachesMajority } from '../../model/raft/group.ts';
-import type { CommandType, Selector, SelectorList } from '../../model/scenario/command.ts';
+import type { CommandType, Selector, SelectorList, Workload } from '../../model/scenario/command.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
 import { actionConditions, allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
-import { type ClerkNode, clerksOf, type World } from '../../model/world.ts';
+import { type ClerkNode, clerksOf, hasActiveWorkload, type World } from '../../model/world.ts';
 import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 import { selectorScopeOf } from '../world/measure.ts';
@@ -37,9 +37,9 @@ export function judgePassedCheck(condition: Condition, world: World, calls: Call
     case 'not':
       return condition.condition.kind === 'leader' ? findRemainingLeader(world, condition.condition.nodes ?? []) : null;
     case 'linearizable':
-      return findEmptyHistory(world, isKvOp);
+      return findEmptyHistory(world, isKvOp, () => true);
     case 'appends once':
-      return findEmptyHistory(world, addsText);
+      return findEmptyHistory(world, addsText, ({ mix }) => mix.append > 0);
     default:
       return null;
   }
@@ -93,34 +93,58 @@ function findRemainingLeader(world: World, servers: SelectorList): Vacuity | nul
   return leader && !checksRole(world, leader.id) ? { code: 'still-leader', ...nameLeader(world, leader.id) } : null;
 }
 
+/** What the rules need to know of the whole script. */
+interface ScriptFacts {
+  /** The different selectors whose role a condition checks. */
+  readonly roleSelectors: readonly Selector[];
+  /** A name for the old leader that no `let` has taken. */
+  readonly freeName: string;
+}
+
+/** Every check of a script asks, and a script can have thousands. */
+const factsCache = new WeakMap<World['script'], ScriptFacts>();
+
+function scriptFacts(script: World['script']): ScriptFacts {
+  const known = factsCache.get(script);
+  if (known) return known;
+  const actions = allActions(script);
+  const selectors = new Map<string, Selector>();
+  for (const check of actions.flatMap(actionConditions))
+    if (check.kind === 'field' && check.field === 'role') selectors.set(JSON.stringify(check.node), check.node);
+  const taken = new Set(actions.map((action) => action.do === 'let' && action.name));
+  let freeName = 'old';
+  for (let i = 2; taken.has(freeName); i++) freeName = `old${i}`;
+  const facts = { roleSelectors: [...selectors.values()], freeName };
+  factsCache.set(script, facts);
+  return facts;
+}
+
 /** A script that also checks the server's role tells the two meanings of "leader" apart. */
 function checksRole(world: World, server: NodeId): boolean {
   const scope = selectorScopeOf(world);
-  return allActions(world.script)
-    .flatMap(actionConditions)
-    .some(
-      (check) =>
-        check.kind === 'field' && check.field === 'role' && resolveSelector(scope, check.node).includes(server),
-    );
+  return scriptFacts(world.script).roleSelectors.some((selector) => resolveSelector(scope, selector).includes(server));
 }
 
 /** Finds a variable for the advice, because the leader's id changes with the seed. */
 function nameLeader({ director, script }: World, node: NodeId): JudgedLeader {
   const held = Object.entries(director.names).findLast(([, value]) => String(value) === node);
-  if (held) return { node, name: held[0], isNamed: true };
-  const taken = new Set(allActions(script).map((action) => action.do === 'let' && action.name));
-  let name = 'old';
-  for (let i = 2; taken.has(name); i++) name = `old${i}`;
-  return { node, name, isNamed: false };
+  return held ? { node, name: held[0], isNamed: true } : { node, name: scriptFacts(script).freeName, isNamed: false };
 }
 
-/** None of the requests that the check judges has an answer. */
-function findEmptyHistory(world: World, isJudged: (op: ClientOp) => boolean): Vacuity | null {
+/** None of the requests that the check judges has an answer. `sendsJudged` says whether a workload has such requests. */
+function findEmptyHistory(
+  world: World,
+  isJudged: (op: ClientOp) => boolean,
+  sendsJudged: (load: Workload) => boolean,
+): Vacuity | null {
   if (toArray(world.operations).some(({ op, result }) => result && isJudged(op))) return null;
   const clerks = clerksOf(world).filter(({ health }) => health !== 'down');
   const waiting = clerks.find((clerk) => openRequests(world, clerk).some(isJudged));
   const client = (waiting ?? clerks[0])?.id;
-  return client === undefined ? null : { code: 'no-answers', client, isWaiting: waiting !== undefined };
+  const hasWorkload = clerks.some(
+    (clerk) => clerk.load && hasActiveWorkload(clerk, world.now) && sendsJudged(clerk.load),
+  );
+  return client === undefined ? null : { code: 'no-answers', client, isWaiting: waiting !== undefined, hasWorkload };
 }
 
 /** The time from a command of the script to the next command, or to the end of the run. */

@@ -12,6 +12,7 @@ import {
 } from '../../model/scenario/director.ts';
 import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Scenario, ScriptAction, Statement } from '../../model/scenario/scenario.ts';
+import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { statementLines } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
@@ -268,7 +269,8 @@ function outcomeOf(action: ScriptAction, before: Director, world: World, events:
 function commandOutcome(events: readonly Event[]): LineOutcome {
   for (const event of events) {
     if (event.type === 'CommandPerformed') return { kind: 'done', nodes: event.nodes };
-    if (event.type === 'CommandIgnored') return { kind: 'ignored', refusal: event.refusal };
+    if (event.type === 'CommandIgnored')
+      return { kind: 'ignored', refusal: event.refusal, ...(event.line === USER_LINE && { isByHand: true }) };
   }
   return { kind: 'done' };
 }

@@ -5,6 +5,7 @@ import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
 import type { OpResult } from '../../model/kv/kvState.ts';
 import type { Operation } from '../../model/kv/operation.ts';
 import { KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
+import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 import { type ClerkNode, nodeOf, type World } from '../../model/world.ts';
 import { CONDITION_MET, type ConditionResult, conditionUnmet } from './conditionResult.ts';
 
@@ -30,14 +31,25 @@ export function currentRequest({ operations }: World, { pending }: ClerkNode): C
 
 /** Compares a client's last answer with a value. A mismatch names the client's latest request if that has no answer. */
 export function judgeAnswer(world: World, client: NodeId, value: string | null): ConditionResult {
-  const answered = lastAnswered(world, client);
-  const last = answered?.result ? { op: answered.op, answer: answerOf(answered.op, answered.result) } : null;
+  const last = lastAnswer(world, client);
   if (last?.answer === value) return CONDITION_MET;
+  const open = findOpenRequest(world, client);
+  if (open) return conditionUnmet(open);
+  return last ? conditionUnmet({ code: 'answer-was', answer: last.answer }) : NO_ANSWER;
+}
+
+function lastAnswer(world: World, client: NodeId): { readonly op: ClientOp; readonly answer: string | null } | null {
+  const answered = lastAnswered(world, client);
+  return answered?.result ? { op: answered.op, answer: answerOf(answered.op, answered.result) } : null;
+}
+
+/** Describes a client's latest request if that has no answer. Otherwise, it returns null. */
+export function findOpenRequest(world: World, client: NodeId): ConditionMismatch | null {
   const latest = findLastOperation(world, ({ clerk }) => clerk === client);
-  if (!latest || latest.result) return last ? conditionUnmet({ code: 'answer-was', answer: last.answer }) : NO_ANSWER;
+  if (!latest || latest.result) return null;
   const node = nodeOf(world, client);
   const isWaiting = node?.kind === 'clerk' && node.pending !== null;
-  return conditionUnmet({ code: 'request-open', node: client, op: latest.op, isWaiting, last });
+  return { code: 'request-open', node: client, op: latest.op, isWaiting, last: lastAnswer(world, client) };
 }
 
 /** Returns what `answer c1 = …` compares: the value that was returned, or else whether the request has taken effect. */

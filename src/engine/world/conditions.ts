@@ -23,7 +23,7 @@ import { isNonMember } from '../process/server.ts';
 import { entryAt, lastIndex } from '../raft/log.ts';
 import { PAPER_RULES } from '../raft/rules.ts';
 import { disagreement, judgeAmounts } from './amountConditions.ts';
-import { judgeAnswer, NO_ANSWER } from './answers.ts';
+import { findOpenRequest, judgeAnswer, NO_ANSWER } from './answers.ts';
 import { findWrongAppend } from './appends.ts';
 import { CONDITION_MET, type ConditionResult, conditionUnmet, judgeEach } from './conditionResult.ts';
 import { findHarm } from './harms.ts';
@@ -46,9 +46,7 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     case 'leader !=':
       return judgeOtherLeaders(world, resolveSelection(scope, condition.nodes));
     case 'not':
-      return evaluateCondition(world, condition.condition).holds
-        ? conditionUnmet({ code: 'is-true', condition: printCondition(condition.condition) })
-        : CONDITION_MET;
+      return judgeOpposite(world, scope, condition.condition);
     case 'no leader': {
       const leader = groupIds(world.processes).reduce<ServerNode | null>(
         (found, gid) => found ?? runningLeader(world, gid),
@@ -136,6 +134,14 @@ export function evaluateCondition(world: World, condition: Condition): Condition
       if (world.setup.shards > 0) return evaluateShardCondition(world, condition);
       return conditionUnmet({ code: 'no-shards' });
   }
+}
+
+/** Judges `not condition`. An answer that only seems stale, because a later request is still open, is named as such. */
+function judgeOpposite(world: World, scope: SelectorScope, condition: Condition): ConditionResult {
+  if (!evaluateCondition(world, condition).holds) return CONDITION_MET;
+  const clients = condition.kind === 'answer' ? resolveSelector(scope, condition.clerk) : [];
+  const open = clients.map((client) => findOpenRequest(world, client)).find(Boolean);
+  return conditionUnmet(open ?? { code: 'is-true', condition: printCondition(condition) });
 }
 
 /** Returns a group's running, connected leader with the highest term. The conditions `leader` and `no leader` use this. */

@@ -1,13 +1,14 @@
 // Describes a check that has failed, with the mistake in the cluster's setup that explains it, if there is one.
 import type { ShardId } from '../../model/base/ids.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
+import { setsKey } from '../../model/kv/opTraits.ts';
 import { CONTROLLER_GROUP, NO_OWNER, shardOf } from '../../model/kv/shard.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 import type { FailedCheck, SetupMistake } from '../../model/problems/scriptProblem.ts';
+import { snapshotEnd } from '../../model/raft/raft.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
-import { type Condition, withoutNot } from '../../model/scenario/scenario.ts';
-import { conditionQuantities } from '../../model/scenario/walkScript.ts';
-import { nodeOf, type World } from '../../model/world.ts';
+import { type Amount, type Condition, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
+import { clerksOf, nodeOf, serversOf, type World } from '../../model/world.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { configsOf } from './shards.ts';
 
@@ -21,18 +22,36 @@ export function describeFailedCheck<Mismatch extends ConditionMismatch | null>(
   return { condition: printCondition(condition), mismatch, ...(mistake && { mistake }) };
 }
 
-/** The check has compared a value that only a snapshot changes, and none is taken, by the setup or by a command. */
-function findSnapshotsOff(world: World, condition: Condition, { code }: ConditionMismatch): SetupMistake | null {
+/** A snapshot could have made the check pass, and none is taken, by the setup or by a command. */
+function findSnapshotsOff(world: World, condition: Condition, mismatch: ConditionMismatch): SetupMistake | null {
   const { setup, counters } = world;
   if (setup.snapshot > 0 || setup.snapshotEvery > 0 || counters.snapshots > 0) return null;
-  const quantities = conditionQuantities(condition);
-  // A snapshot only lowers a sum such as `lastIndex - snapshotIndex`.
-  const canHelp = quantities.length <= 2 || ('op' in condition && condition.op.startsWith('<'));
-  const isCompared = ['field-is', 'compared', 'is-true'].includes(code);
-  const needsSnapshot = [withoutNot(condition), ...quantities].some((part) =>
-    part.kind === 'field' ? part.field === 'snapshotIndex' : part.kind === 'snapshots' || part.kind === 'snapshotSize',
-  );
-  return isCompared && canHelp && needsSnapshot ? { code: 'snapshots-off' } : null;
+  // The counter leaves out the snapshot of a forced recovery.
+  if (serversOf(world).some(({ raft }) => snapshotEnd(raft) > 0)) return null;
+  const isCompared = ['field-is', 'compared', 'is-true'].includes(mismatch.code);
+  return isCompared && canSnapshotHelp(condition, mismatch) ? { code: 'snapshots-off' } : null;
+}
+
+const growsWithSnapshot = (part: Condition | Quantity): boolean =>
+  part.kind === 'field' ? part.field === 'snapshotIndex' : part.kind === 'snapshots' || part.kind === 'snapshotSize';
+
+/** Returns a positive number if a snapshot raises the amount, and a negative one if it lowers it. */
+const snapshotWeight = (amount: Amount): number =>
+  amount.filter(({ quantity }) => growsWithSnapshot(quantity)).reduce((sum, { factor }) => sum + factor, 0);
+
+/** Whether a snapshot moves the two sides of a comparison in the direction that the check asks for. */
+function canSnapshotHelp(condition: Condition, mismatch: ConditionMismatch): boolean {
+  const check = withoutNot(condition);
+  if (check.kind !== 'amounts') return growsWithSnapshot(check);
+  const weight = snapshotWeight(check.left) - snapshotWeight(check.right);
+  if (weight === 0) return false;
+  const raisesLeft = weight > 0;
+  const isNegated = condition.kind === 'not';
+  if (check.op === '=' || check.op === '!=') {
+    const needsDifference = (check.op === '!=') !== isNegated;
+    return needsDifference || raisesLeft === (mismatch.code !== 'compared' || mismatch.left < mismatch.right);
+  }
+  return raisesLeft === (check.op.startsWith('>') !== isNegated);
 }
 
 /** Looks at earlier configurations too, because a group without servers never hands a shard on. */
@@ -56,9 +75,15 @@ function findEmptyGroup(world: World, condition: Condition, mismatch: ConditionM
 function neededShards(world: World, condition: Condition, mismatch: ConditionMismatch): ShardId[] {
   const { shards } = world.setup;
   if (condition.kind === 'shard') return [condition.shard];
-  if ('key' in condition && condition.key !== null) return [shardOf(condition.key, shards)];
+  if ('key' in condition && condition.key !== null)
+    return isWriteOpen(world, condition.key, condition.value) ? [shardOf(condition.key, shards)] : [];
   if (mismatch.code === 'group-moving' || mismatch.code === 'group-behind') return [...Array(shards).keys()];
   const client = 'node' in mismatch ? nodeOf(world, mismatch.node) : undefined;
   const op = client?.kind === 'clerk' && client.pending?.op;
   return op && isKvOp(op) ? [shardOf(op.key, shards)] : [];
+}
+
+/** Whether a client still waits for a request that gives the key this value. */
+function isWriteOpen(world: World, key: string, value: string | null): boolean {
+  return clerksOf(world).some(({ pending }) => pending !== null && setsKey(pending.op, key, value));
 }

@@ -404,7 +404,7 @@ function timeOut(node: ServerNode, ctx: ProcessContext): CommandRefusal | null {
   if (node.raft.role.kind === 'leader')
     return { code: 'leader-starts-no-election', node: node.id, hasCheckQuorum: hasCheckQuorum(ctx.setup) };
   if (mustApplyChangeFirst(node.raft, rulesOfServer(node, ctx.setup.profile)))
-    return { code: 'must-apply-change', node: node.id };
+    return { code: 'must-apply-change', node: node.id, wouldCampaign: true };
   const why = whyNotCampaign(node.raft, node.id);
   if (why === null) forceElection(node, ctx);
   return why;

@@ -65,7 +65,8 @@ export type CommandRefusal = CodedUnion<{
   /** `hasNoEntry`: its log has no entry of its term that it could commit. */
   'must-commit-first': AtNode & { hasNoEntry?: true };
   'must-apply-earlier-terms': AtNode;
-  'must-apply-change': AtNode;
+  /** `wouldCampaign`: it's no leader, and was to start an election. */
+  'must-apply-change': AtNode & { wouldCampaign?: true };
   'must-complete-change': AtNode;
   'not-a-member': AtNode & { member: NodeId };
   'already-member': AtNode & { member: NodeId; as: 'voter' | 'learner' | 'witness' };

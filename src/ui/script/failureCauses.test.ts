@@ -25,6 +25,16 @@ it.each([
   [`${READING} / give-up c1 / expect answer c1 = 1`, 'c1 got no answer to “get x”'],
   [`${LED} / call c1 get x / expect answer c1 = none`, 'c1 is still waiting for the answer to “get x”'],
   [`${WRITTEN} / expect answer c1 = 1`, 'answer was ok'],
+  [
+    `${READING} / expect not answer c1 = ok`,
+    'still waiting for the answer to “get x”. Its last answer, ok, was to an earlier',
+  ],
+  [`${READING} / give-up c1 / expect not answer c1 = ok`, 'c1 got no answer to “get x”'],
+  [`${WRITTEN} / expect not answer c1 = ok`, '“answer c1 = ok” is true'],
+  [`${WRITTEN} / expect n1.lastApplied <= n1.snapshotIndex`, 'Snapshots are off'],
+  [`${WRITTEN} / expect n1.lastApplied = n1.snapshotIndex`, 'Snapshots are off'],
+  [`${WRITTEN} / expect not n1.lastApplied > n1.snapshotIndex`, 'Snapshots are off'],
+  [`${SHARDS} / call c1 join 1 / call c1 put a 1 / await value a=1 on n1`, NO_SERVERS],
   [`${WRITTEN} / expect leader.snapshotIndex > 0`, 'Snapshots are off'],
   [`${WRITTEN} / expect n1.lastIndex - n1.snapshotIndex < 2`, 'Snapshots are off'],
   [`${WRITTEN} / await snapshots >= 1`, 'Snapshots are off'],
@@ -41,6 +51,12 @@ it.each([
   'raft 1 / snapshot-every 50 / await leader / expect leader.snapshotIndex > 0',
   `${WRITTEN} / expect n1.lastIndex - n1.snapshotIndex > 50`,
   'raft 1 / expect leader.snapshotIndex = 0',
+  'raft 1 / nodes 3 snapshot 5000 / await leader / expect leader.snapshotIndex > 0',
+  'raft 1 / nodes 3 / timeout n1 / await leader / expect n2.lastApplied > n2.snapshotIndex',
+  `${WRITTEN} / expect n1.snapshotIndex + 9 = n1.lastApplied`,
+  `${WRITTEN} / expect not n1.snapshotIndex >= n2.snapshotIndex`,
+  'raft 1 / nodes 3 / await applied 1 on 3 / crash n2, n3 / recover n1 / expect n1.snapshotIndex = 0',
+  'raft 1 / shards 10 groups 2 / call c1 join 100 / call c1 put k9 1 / call c1 join 102 / await answered / expect value k9=2 on n1',
   `${SHARDS} / call c1 join 100 / call c1 move 0 to 1 / await answered / crash n1 / call c1 get a / await answered`,
   `${SHARDS} / call c1 join 1 / call c1 leave 1 / call c1 join 100 / call c1 put a 1 / await answered / expect value a=2 on n1`,
 ])('%s doesn’t blame the setup', (lines) => {
@@ -57,6 +73,25 @@ it.each([
   const script = (last: string) => checked(`raft 1 / nodes 3 spares 3 ${option} / ${start} / ${last}`);
   const advice = /Put “(.*)” before/.exec(noteOf(script('add n4'), 4)!)![1];
   expect(verdictOf(script(`${advice}; add n4; await n4.role = voter`)).tone).toBe('passed');
+});
+
+it('the advice for a follower that can’t time out yet waits for that follower', () => {
+  const start = 'timeout n1 / await applied 1 on 3 / apply n2 500 / add n4 / await n2.commitIndex = 2';
+  const script = (last: string) => checked(`raft 1 / nodes 3 spares 1 profile etcd / ${start} / ${last}`);
+  const advice = /Put “(.*)” before/.exec(noteOf(script('timeout n2'), 8)!)![1];
+  expect(verdictOf(script(`${advice}; timeout n2`)).tone).toBe('passed');
+});
+
+it('below “by hand”, the advice is a later time, if that can help', () => {
+  const script = (option: string, time: number) =>
+    checked(`raft 1 / nodes 3 spares 2 ${option} / await leader / by hand / @900 add n4 / @${time} add n5`);
+  const note = noteOf(script('', 900), 6);
+  expect(note).toMatch(/members\. Give this command a later time\.$/);
+  expect(warningLines(runHeadless(script('', 900).scenario, { until: null }), false)).toEqual([
+    `  warning: line 6: ${note}`,
+  ]);
+  expect(verdictOf(script('', 1500)).tone).toBe('passed');
+  expect(noteOf(script('noop off', 1500), 6)).toMatch(/from its own term\.$/);
 });
 
 it('the CLI gives the editor’s reason for every line without effect', () => {

@@ -158,7 +158,7 @@ export function lateText({ total, first: { type, from, to, at } }: LateMessages)
 /** Says why a line failed or had no effect. */
 export function reasonText({ scenario, run }: FinishedCheck, { line, step, outcome }: LineVisit): string | null {
   const isByHand = scenario.annotations?.some((one) => one.line === line) ?? false;
-  if (outcome.kind === 'ignored') return noEffectText(outcome.refusal, outcome.needed);
+  if (outcome.kind === 'ignored') return noEffectText(outcome.refusal, outcome.needed, outcome.isByHand ?? false);
   if (!('problem' in outcome)) return null;
   const advice = run.lines.find((one) => one.line === line && one.visit?.step === step)?.advice;
   return sentences(

@@ -56,6 +56,8 @@ const VACUOUS: [reason: string, lines: string, isTrue: boolean][] = [
   ['still-leader', `check-quorum on ${S} / let old = leader / disconnect leader / await not leader $old`, true],
   ['no-answers', `${S} / crash followers / call c1 put x 1 / wait 1s / expect linearizable`, false],
   ['no-answers', `${S} / expect linearizable`, true],
+  ['no-answers', `${S} / workload / expect linearizable`, true],
+  ['no-answers', `${S} / workload append 0 / expect appends once`, true],
   ['no-answers', `${S} / ${W} / call c1 append x a / expect appends once`, true],
   ['no-answers', `${S} / ${W} / expect appends once`, true],
 ];
@@ -68,6 +70,10 @@ function expectAdviceToWork([reason, script, isTrue]: (typeof VACUOUS)[number], 
 }
 
 it.each(VACUOUS)('warns of %s in %s, and the advice tests the claim', (...row) => expectAdviceToWork(row, 1));
+
+// A few seeds don't show this bug.
+it('the advice for an empty history lets a workload run', () =>
+  expectAdviceToWork(['no-answers', 'clerks 3 / bug no-dedup / loss 20% / workload / expect linearizable', false], 1));
 
 it('the advice tests the claim with any seed', LONG, () => {
   const property = fc.property(fc.constantFrom(...VACUOUS), fc.integer({ min: 2, max: 9999 }), expectAdviceToWork);
@@ -83,6 +89,8 @@ it.each([
   `${S} / crash leader / expect no leader / await leader`,
   `${S} / ${CUT} / wait 1s / expect not leader $old / expect $old.role = leader`,
   `${S} / crash leader / expect no leader / note Nobody leads for a moment.`,
+  `${S} / crash leader / expect no leader / stop Nobody leads.`,
+  `${S} / let old = leader / pause leader / wait 1s / expect not leader $old`,
   `${S} / timeout n1 / expect n1.role = candidate`,
   `${S} / crash n1 / expect now < 500`,
   `${S} / ${W} / crash n1 / wait 100 / restart n1 / expect n1.commitIndex = 0`,
@@ -157,6 +165,26 @@ it('the editor, the seeds and the CLI give the same warning', () => {
 it('a check in a loop of 10,000 rounds gets one warning', () => {
   expect(reasonsOf(`${S} / crash followers / repeat 10000 { expect leader }`)).toEqual(['leader-without-majority']);
 });
+
+it.each(['disconnect n1 / expect not leader n1', 'crash followers / expect leader'])(
+  'the work for many warned checks grows in proportion to their number: %s',
+  (lines) => {
+    const [fault, check] = lines.split(' / ');
+    function countReads(checks: number): number {
+      const scenario = builtInScenario(
+        `raft 1; nodes 3; timeout n1; await leader; ${fault}${`\n${check}`.repeat(checks)}`,
+      );
+      let reads = 0;
+      for (const { action } of scenario.script) {
+        const kind = action.do;
+        Object.defineProperty(action, 'do', { get: () => ++reads && kind });
+      }
+      expect(runHeadless(scenario, { until: null }).vacuousChecks).toHaveLength(checks);
+      return reads;
+    }
+    expect(countReads(200) / countReads(50)).toBeLessThan(5);
+  },
+);
 
 it('no preset, lesson, measurement or answer gets a warning', LONG, async () => {
   const scenarios = [

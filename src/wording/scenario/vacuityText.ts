@@ -60,14 +60,16 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       );
     }
     case 'no-answers': {
-      const { client, isWaiting } = vacuity;
+      const { client, isWaiting, hasWorkload } = vacuity;
       const isOfAppends = action.condition.kind === 'appends once';
       const call = isOfAppends ? verbatim`call ${client} append x a` : verbatim`call ${client} get x`;
+      const request = isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`;
       return sentences(
         isOfAppends
           ? t`No append has been answered, so this has no answer to judge.`
           : t`No read or write has been answered, so this has no answer to judge.`,
-        beforeText(isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`),
+        // One answer would end the warning, and leave the workload untested.
+        beforeText(hasWorkload ? verbatim`wait 5s` : request),
         t`If a fault prevents the answer, let a request finish before that fault.`,
       );
     }
