@@ -245,6 +245,20 @@ it('restores from a database that is too full to be written', async () => {
   expect((await browser.open('full')).getItem(KEYS.draft.key)).toBe('seed 1');
 });
 
+it('an open page keeps what a full database has missed', async () => {
+  const browser = origin({ [KEYS.draft.key]: 'seed 1', [KEYS.lessonDraft.key]: 'stop 1' });
+  await browser.open();
+  const tab = await browser.open('full');
+  inTab(tab, () => [WRITES.deleteDraft(), WRITES.lessonDraft(2)]);
+  await browser.settle();
+  await new Promise((resolve) => setTimeout(resolve));
+  const before = inTab(tab, readAll);
+  browser.local.clear();
+  void tab.synchronize();
+  await browser.settle();
+  expect([inTab(tab, readAll), browser.local.get(KEYS.lessonDraft.key)]).toEqual([before, 'stop 2']);
+});
+
 it('keeps all of a copy that doesn’t fit into localStorage', async () => {
   const browser = origin(RELEASE_1_0.localStorage);
   await browser.open();

@@ -92,6 +92,9 @@ export function createCopiedStorage(
   const changes = new Map<string, Change>();
   /** Whether a transaction is waiting for its turn. It will also take the writes until then. */
   let isWaiting = false;
+  /** The copy as the last transaction found it, and whether that transaction then failed to replace it. */
+  let lastRead: StoredTexts = {};
+  let isOutdated = false;
 
   const getItem = (key: string): string | null =>
     storage.getItem(key) ?? (isRestored(storage) ? null : (known?.[key] ?? null));
@@ -112,7 +115,9 @@ export function createCopiedStorage(
     if (!isStoredTexts(copy)) throw new Error('The copy of the stored work is in an unknown format.');
     const local = readOwnTexts(storage);
     const wasCleared = !isRestored(storage);
-    const texts = reconcile(copy, local, changes, wasCleared);
+    const knowsMore = isOutdated && differingKeys(copy, lastRead).length === 0;
+    const texts = reconcile((knowsMore && known) || copy, local, changes, wasCleared);
+    lastRead = copy;
     const shown = wasCleared ? { ...known, ...local } : local;
     changes.clear();
     known = texts;
@@ -130,8 +135,11 @@ export function createCopiedStorage(
     isWaiting = true;
     try {
       await updateCopy(nextCopy);
+      isOutdated = false;
     } catch {
-      isWaiting = false; // IndexedDB is refused or full. localStorage works without it.
+      // IndexedDB is refused or full. localStorage works without it.
+      isWaiting = false;
+      isOutdated = true;
     }
   }
 
