@@ -72,6 +72,11 @@ it.each(['clerks 0', 'clerks 1'])('the leader takes the entries of `solve start`
   expect(world().director.stop?.isReached).toBe(true);
 });
 
+it('a label names the server of a variable', () => {
+  const text = lesson('reach now > 900; solve call c1 get x via $old').replace('goal', 'let old = leader; goal');
+  expect(atFirstGoal(text).labels('c1')).toEqual(['Get x via n1', 'Put x 1']);
+});
+
 it('a request of any client is offered at each', () => {
   const { offered } = atFirstGoal(lesson('reach value y=1 on n1; solve call any clerk put y 1', 'clerks 2'));
   expect(printCommand(offered('c2')[0]!.command)).toBe('call c2 put y 1');

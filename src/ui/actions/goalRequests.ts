@@ -37,3 +37,13 @@ export function goalEntryValues(world: World, server: NodeId): readonly string[]
     .map(({ value }) => value);
   return [...new Set(values)];
 }
+
+/** Replaces a variable after `via` or `to` by its server, because a student doesn't see the script. */
+export function withServerIds(command: CallCommand, { director }: World): CallCommand {
+  function resolve(selector: Selector): Selector {
+    const kept = selector.kind === 'name' ? director.names[selector.name] : undefined;
+    return typeof kept === 'object' && kept[0] ? selectorForId(kept[0]) : selector;
+  }
+  const { via, first } = command;
+  return { ...command, via: via && resolve(via), ...(first && { first: resolve(first) }) };
+}

@@ -10,7 +10,7 @@ import { later, t, verbatim } from '../../translations/translate.ts';
 import { capitalize } from '../../wording/text/richText.ts';
 import { type ActionOffer, selectorForId, type TargetAction } from './action.ts';
 import { freeClerk } from './clientActions.ts';
-import { goalCalls, goalEntryValues } from './goalRequests.ts';
+import { goalCalls, goalEntryValues, withServerIds } from './goalRequests.ts';
 import { entryCommand, isPlainRaft, nextEntryValue } from './plainEntry.ts';
 
 export const REQUESTS = [
@@ -96,7 +96,7 @@ export function goalRequests(world: World, { id }: ClerkNode): readonly GoalActi
     id: `goal-${index}`,
     label: later`Requests`,
     offer: (clerk) => {
-      const request = printRequest(command);
+      const request = printRequest(withServerIds(command, world));
       return {
         label: capitalize(request),
         fullLabel: t`Send ${request} from ${clerk.id}`,

@@ -36,10 +36,9 @@ export function ActionRow({ target, ids }: { readonly target: MenuTarget; readon
         {[...goalIds, ...ids].map((id, index) => {
           const action = findAction(menu, id);
           const remember = () => setTried(action?.unavailable ? { id, name } : null);
-          return action ? (
-            // biome-ignore lint/suspicious/noArrayIndexKey: Restart replaces Crash and keeps its focus
-            <TargetButton key={index} action={action} onClick={remember} />
-          ) : null;
+          // Restart replaces Crash and keeps its focus, also when a goal's buttons come or go.
+          const place = index - goalIds.length;
+          return action ? <TargetButton key={place} action={action} onClick={remember} /> : null;
         })}
       </div>
       {menu.length > 1 ? <MoreButton target={target} /> : null}
