@@ -9,7 +9,7 @@ import { sentences } from '../../wording/text/richText.ts';
 import type { CountedTry, PageState } from '../store/store.ts';
 import type { LessonPhase } from './lesson.ts';
 import { selectHasGivenUpGoal, selectIsGraded, selectLessonHelp } from './lessonHelp.ts';
-import { showsSendersMoves } from './replay.ts';
+import { hasSendersMoves } from './replay.ts';
 
 /** Null if tries don't count, if the first one is still to come, or until the stored ones have been read. */
 export const selectCountedTry = (state: PageState): CountedTry | null =>
@@ -67,8 +67,8 @@ export function tryLabel(state: PageState, phase: LessonPhase): string | null {
 export function selectCountedTryNote(state: PageState): string {
   const first = selectCountedTry(state);
   const stop = state.world?.director.stop;
-  if (!first && stop?.isReached && selectIsGraded(state) && showsSendersMoves(state))
-    return t`These moves came with the link, so they don’t count as your try.`;
+  if (!first && stop?.action.do === 'goal' && selectIsGraded(state) && hasSendersMoves(state))
+    return t`The link’s moves aren’t your try. Only your own earn the point.`;
   if (!first || !stop) return '';
   if (first.isGivenUp) return t`You gave this up, so you get no point for it.`;
   if (stop.action.do === 'goal') return stop.isReached ? '' : t`You’ve already reached this goal, and that try counts.`;

@@ -12,7 +12,7 @@ import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store
 import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
 import { selectArea, selectUserCommands } from '../store/selectors.ts';
 import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
-import { showsSendersMoves } from './replay.ts';
+import { hasSendersMoves } from './replay.ts';
 import { selectRewoundFrom, stateAtStop } from './rewind.ts';
 import { currentLessonId } from './route.ts';
 
@@ -158,6 +158,8 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
   let isNew = false;
   /** The question at which the lesson has waited for the reader. Only there can a press of theirs reveal an answer. */
   let askedStop: number | null = null;
+  /** The goal that a link's moves have reached. It stays theirs while the lesson replaces them by its own solution. */
+  let sendersGoal: number | null = null;
 
   function record(state: PageState): void {
     const shown = state.world?.director.stop;
@@ -169,9 +171,11 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
     if (!state.hasArrived || selectRewoundFrom(state)) return;
     const isQuestion = shown?.action.do === 'question';
     if (isReadersTurn && isQuestion && shown.right === null && !state.playing) askedStop = stop;
+    if (isReadersTurn && !shown?.isReached) sendersGoal = null;
+    else if (shown?.isReached && hasSendersMoves(state)) sendersGoal = stop;
     const isOwnResult = isQuestion
       ? askedStop === stop
-      : isReadersTurn && furthest.get(state.branch) === stop && !showsSendersMoves(state);
+      : isReadersTurn && furthest.get(state.branch) === stop && sendersGoal !== stop;
     const seen = seenTry(state, isOwnResult);
     if (seen && !tryAt(attemptAt(state), stop)) isNew = true;
     const first = seen ? recordTry(state, seen) : isQuestion && tryAt(attemptAt(state), stop);
@@ -222,6 +226,7 @@ export function watchFirstTries(store: PageStore, engine: LessonEngine): void {
       furthest.clear();
       checking = new Set();
       askedStop = null;
+      sendersGoal = null;
     }
     const hasLeftTry = isOtherLesson || hasLeftOrGoneBack(stateAtStop(before), stateAtStop(state));
     if (hasLeftTry) isNew = false;

@@ -25,6 +25,7 @@ import {
 } from './lesson.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectHintsPassed, selectIsGraded, selectIsLecture, selectLessonHelp, updateHelp } from './lessonHelp.ts';
+import { asOutsideMove } from './outsideMove.ts';
 import { hasPendingReplayCommands, upcomingReplayGoalText } from './replay.ts';
 import { endRewind, selectRewoundFrom } from './rewind.ts';
 import { movesSinceStop, selectIsGoalSolved } from './solvedGoal.ts';
@@ -99,7 +100,7 @@ export async function goOnOrGiveUp(): Promise<void> {
   // In a replay, skip the pause at the goal, because the viewer has nothing to do there.
   if (upcomingReplayGoalText(getState()) !== null) await session.jump(['goal'], true);
   const goal = goalReachedDifferently(getState());
-  if (goal) await replayGoalSolution(session, goal);
+  if (goal) await asOutsideMove(pageStore, () => replayGoalSolution(session, goal));
   await playToNextStop();
 }
 

@@ -1,4 +1,5 @@
 // A replay is a link to a lesson that includes somebody's user commands. It opens before the first command.
+import { isGoalOpen } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { selectCommandsJson } from '../store/shared.ts';
@@ -10,10 +11,10 @@ export function isLessonReplay({ scenario, branches, branch }: PageState): boole
   return branch === branches[0]?.id && /^by hand$/m.test(scenario.source ?? '');
 }
 
-/** Whether the run has moves at its last stop, and all of them are those that came with somebody's link. */
-export function showsSendersMoves(state: PageState): boolean {
-  const isAsSent = isLessonReplay(state) && state.shared?.commands === selectCommandsJson(state);
-  return isAsSent && movesSinceStop(state).length > 0;
+/** Whether the run is as it came with somebody's link, and has moves at its goal, made or still ahead. */
+export function hasSendersMoves(state: PageState): boolean {
+  if (!state.world || !isLessonReplay(state) || state.shared?.commands !== selectCommandsJson(state)) return false;
+  return movesSinceStop(state).length > 0 || (isGoalOpen(state.world.director) && hasPendingReplayCommands(state));
 }
 
 const playedScripts = new WeakSet<Scenario['script']>();

@@ -11,6 +11,7 @@ import { read, testSession } from '../session/page.fixture.ts';
 import { showArea } from '../store/view.ts';
 import { selectCountedTryNote, selectRightChoice } from './countedTry.ts';
 import { attemptAt, watchFirstTries } from './firstTries.ts';
+import { replayGoalSolution } from './goalSolution.ts';
 import { LESSON_WAIT_KINDS } from './lesson.ts';
 import { asOutsideMove } from './outsideMove.ts';
 
@@ -99,15 +100,24 @@ it('a replay of the sender’s moves is no try, but the same move of the reader 
   const sender = await sentLink(HOMEWORK, 4);
   await sender.session.seek({ step: sender.stop!.step });
   const { session, state, tries, stop } = await receive(encodeLink(currentLink(sender.session.store.getState())));
+  const note = 'The link’s moves aren’t your try. Only your own earn the point.';
+  expect(selectCountedTryNote(state())).toBe(note);
   await session.jump(['reached'], true);
-  expect([stop()?.isReached, tries(), selectCountedTryNote(state())]).toEqual([
-    true,
-    [],
-    'These moves came with the link, so they don’t count as your try.',
-  ]);
+  expect([stop()?.isReached, tries(), selectCountedTryNote(state())]).toEqual([true, [], note]);
+  // Continue does this if the sender has found another way.
+  await asOutsideMove(session.store, () => replayGoalSolution(session, stop()!));
+  expect([stop()?.isReached, tries()]).toEqual([true, []]);
   await session.seek({ step: stop()!.step });
   await session.perform(CRASH);
   expect(tries()).toMatchObject([{ stop: 3 }]);
+});
+
+it('a link to a line that fails after a task opens there', async () => {
+  const sender = await sentLink(LESSON_TEXT.replace('reveal', 'reveal\nwait 50\nexpect no leader'), 2);
+  await sender.session.jump(['failure'], true);
+  const failed = sender.session.store.getState();
+  const { state, tries } = await receive(encodeLink(currentLink(failed)));
+  expect([state().step, state().world?.director.failures.length, tries()]).toEqual([failed.step, 1, []]);
 });
 
 it('a lesson’s text in Play opens at its moment, and spends no try there', async () => {

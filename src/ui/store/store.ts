@@ -229,7 +229,7 @@ export interface PageState extends RunStory {
   /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
   readonly firstTry: CountedTry | null;
   readonly triesStatus: TriesStatus;
-  /** The number of moves in progress that the reader hasn't made: a link that opens, or a command of an embedding page. */
+  /** The number of moves in progress that aren't the reader's, such as a link that opens or an embedding page's command. */
   readonly outsideMoves: number;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
   readonly rewoundFrom: {

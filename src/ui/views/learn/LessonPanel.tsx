@@ -172,7 +172,7 @@ export function LessonPanel({ world }: { readonly world: World }) {
         {task && (
           <p className="lesson-note">{t`Somebody got the task “${scenarioText(task)}” The replay shows how they did it.`}</p>
         )}
-        {goal?.button && phase === 'act' && !isWatching && !(playing && lastTry) && (
+        {goal?.button && phase === 'act' && (!isWatching || (isGraded && !hasHadTry)) && !(playing && lastTry) && (
           <Button className="solid lesson-action" data-focus-home onClick={() => void pressGoalButton()}>
             {scenarioText(goal.button)}
           </Button>
