@@ -28,6 +28,7 @@ const PREFIXES: Record<string, (text: string, s: number) => string> = {
   kubectl: (text) => `[pod/agent-0/agent] ${text}`,
   grep: (text) => `m1.log:${text}`,
   stern: (text) => `agent-0 agent ${text}`,
+  'a padded column': (text) => `agent-0   ${text}`,
 };
 
 const capnslog = (text: string) => (s: number) => `${plain(s)} I | ${text}`;

@@ -35,8 +35,8 @@ const PREFIXES = [
   /^[\s>]*\[(pod\/[^\]\s]+)\] /,
   // grep in several files: `m1.log:` or `m1.log:17:`
   /^([\w./-]+\.(?:log|txt|json)[\w.]*):/,
-  // stern and similar tools: `vault-0 vault ` before the line, which Nomad indents
-  /^[\s>]*([a-z][\w.-]{0,80}\d[\w.-]{0,80})(?: [a-z][\w-]*)? (?=\{"|==> | *(?:raft)?\d{4}[-/]\d\d)/,
+  // stern and similar tools: `vault-0 vault ` before the line, which may be indented
+  /^[\s>]*([a-z][\w.-]{0,80}\d[\w.-]{0,80})(?: [a-z][\w-]*)? (?= *(?:\{"|==> |(?:raft)?\d{4}[-/]\d\d))/,
 ];
 
 /** Matches the JSON field that holds the original line in Docker's json-file, Fluentd, `journalctl -o json` and other collectors. */

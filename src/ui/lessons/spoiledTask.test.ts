@@ -120,6 +120,12 @@ it('a link to a line that fails after a task opens there', async () => {
   expect([state().step, state().world?.director.failures.length, tries()]).toEqual([failed.step, 1, []]);
 });
 
+it('an earlier failure doesn’t let a link show an answer', async () => {
+  const sent = await sentLink(HOMEWORK.replace('wait 100', 'wait 100\nexpect no leader'), 2);
+  const { stop } = await receive(sent.link);
+  expect([sent.stop?.right, stop()?.right]).toEqual([0, null]);
+});
+
 it('a lesson’s text in Play opens at its moment, and spends no try there', async () => {
   const sent = await sentLink(LESSON_TEXT, 2, null, 'play');
   const { session, state } = await receive(sent.link);

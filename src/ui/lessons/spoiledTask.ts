@@ -1,5 +1,4 @@
 // Keeps a link from showing the answer or the solution of a task that its reader hasn't tried yet.
-import { isAsWritten } from '../../model/scenario/director.ts';
 import { reparse } from '../../scenario/sourceText.ts';
 import { t } from '../../translations/translate.ts';
 import { notify } from '../session/notices.ts';
@@ -15,8 +14,9 @@ import { selectIsGoalSolved } from './solvedGoal.ts';
 export function findSpoiledTask(state: PageState): number | null {
   const director = state.world?.director;
   const stop = director?.stop;
-  // A link to a changed run, or the CLI's link to a failed line, is about that and not about the task.
-  if (!stop || !isAsWritten(director) || state.step === stop.step || !isHomework(state)) return null;
+  if (!stop || director.handStep !== null || state.step === stop.step || !isHomework(state)) return null;
+  // The CLI's link to a failed line is about that line.
+  if (director.failures.some(({ step }) => step === state.step)) return null;
   // In Play, an author's lesson is a scenario like any other.
   if (selectArea(state) !== 'learn' && !selectIsSourceHidden(state)) return null;
   const isShown = stop.right !== null || stop.isReached || selectIsGoalSolved(state);

@@ -242,3 +242,12 @@ describe('a run that opens in place of the script keeps its moment', () => {
     expect(step).toBe(7);
   });
 });
+
+it('a text that opens in the editor doesn’t go to the line of the last one’s error', async () => {
+  const { type, session, state, settle } = await editorWith('raft 1\nawait leader');
+  await type('raft 1\nawait leader\ncrsh n4', 3);
+  const text = 'raft 1\nnodes 3\nawait leader';
+  session.store.setState(({ texts }) => ({ texts: nextHistory(texts, { versions: [{ text }] }) }));
+  await settle();
+  expect([state().scenario.setup.servers, state().step]).toEqual([3, 0]);
+});
