@@ -127,6 +127,7 @@ test('a classmate’s link to the answer opens at the question, and spends no tr
   await expect(label(page)).toHaveText('Not quite');
   await press(page, 'Share this moment');
   const link = await offeredLink(page);
+  await expect(page.locator('.share-intro')).toContainText('gets its start instead');
   await page.goto('./THIRD-PARTY-NOTICES.txt');
   await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => void storage.clear()));
   await page.goto(link);

@@ -6,6 +6,7 @@ import { isGoalOpen } from '../../model/scenario/director.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
 import { pageOf, read } from '../session/page.fixture.ts';
+import { clerksInLesson } from '../views/stage/lessonFocus.ts';
 import { contextMenuFor } from './targets.ts';
 
 function atFirstGoal(text: string) {
@@ -80,6 +81,15 @@ it('a label names the server of a variable', () => {
 it('a request of any client is offered at each', () => {
   const { offered } = atFirstGoal(lesson('reach value y=1 on n1; solve call any clerk put y 1', 'clerks 2'));
   expect(printCommand(offered('c2')[0]!.command)).toBe('call c2 put y 1');
+});
+
+it.each([
+  ['any clerk', 'c1'],
+  ['$second', 'c2'],
+])('the picture has a client for a request of %s', (selector, id) => {
+  const goal = lesson(`reach value y=1 on n1; solve call ${selector} put y 1`, 'clerks 2');
+  const { world, labels } = atFirstGoal(goal.replace('goal', 'let second = c2; goal'));
+  expect([clerksInLesson(world()), labels(id)[0]]).toEqual([[id], 'Put y 1']);
 });
 
 it('every built-in goal’s request is in its client’s menu, except in a puzzle', () => {

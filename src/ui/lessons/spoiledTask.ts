@@ -10,8 +10,8 @@ import { attemptAt, isHomework } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
 import { selectIsGoalSolved } from './solvedGoal.ts';
 
-/** Returns the stop of the task whose answer or solution is shown, if it counts and has had no try. Otherwise null. */
-export function findSpoiledTask(state: PageState): number | null {
+/** Returns the stop of the task whose answer or solution is shown, if that task counts. Otherwise null. */
+export function findRevealedTask(state: PageState): number | null {
   const director = state.world?.director;
   const stop = director?.stop;
   if (!stop || director.handStep !== null || state.step === stop.step || !isHomework(state)) return null;
@@ -20,7 +20,13 @@ export function findSpoiledTask(state: PageState): number | null {
   // In Play, an author's lesson is a scenario like any other.
   if (selectArea(state) !== 'learn' && !selectIsSourceHidden(state)) return null;
   const isShown = stop.right !== null || stop.isReached || selectIsGoalSolved(state);
-  return isShown && !attemptAt(state).tries.some((first) => first.stop === stop.number) ? stop.number : null;
+  return isShown ? stop.number : null;
+}
+
+/** Like `findRevealedTask`, but only if the reader hasn't tried that task. */
+export function findSpoiledTask(state: PageState): number | null {
+  const stop = findRevealedTask(state);
+  return stop === null || attemptAt(state).tries.some((first) => first.stop === stop) ? null : stop;
 }
 
 /** Loads the open lesson again, without the sender's moves and notes, at the start of a task. */

@@ -20,6 +20,7 @@ import { session } from '../../app/pageSession.ts';
 import { currentLink, urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { runFocus } from '../../lessons/runFocus.ts';
+import { findRevealedTask } from '../../lessons/spoiledTask.ts';
 import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { questionForm } from '../../store/questionForm.ts';
 import { selectArea, selectOpenSheet, withUserCommands } from '../../store/selectors.ts';
@@ -219,7 +220,13 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
         </div>
       )}
       {lacksText && <TextLeftOut text={selectScriptText(state)} />}
-      {!(lacksText && kind === 'moment') && <p className="share-intro">{t(LINK_KINDS[kind].about)}</p>}
+      {!(lacksText && kind === 'moment') && (
+        <p className="share-intro">
+          {kind === 'moment' && findRevealedTask(state) !== null
+            ? t`This link opens what you see now. Whoever hasn’t tried this task yet gets its start instead.`
+            : t(LINK_KINDS[kind].about)}
+        </p>
+      )}
       {kind === 'moment' && selectArea(state) === 'play' ? (
         <LinkWithNote url={address} onSaved={onNote} />
       ) : (

@@ -1,6 +1,7 @@
 // Decides what a lesson highlights on the stage, and which clients the lesson shows.
 
 import type { NodeId } from '../../../model/base/ids.ts';
+import type { Selector } from '../../../model/scenario/command.ts';
 import { isGoalOpen, stopsOf } from '../../../model/scenario/director.ts';
 import type { LessonFocus, StopAction } from '../../../model/scenario/scenario.ts';
 import { actionCommands, selectorsOf } from '../../../model/scenario/walkScript.ts';
@@ -41,7 +42,11 @@ function namedBy({ director }: Pick<World, 'director'>): readonly NodeId[] {
   const { stop } = director;
   if (!stop) return [];
   const selectors = isGoalOpen(director) ? actionCommands(stop.action).flatMap(selectorsOf) : [];
-  return [...processesIn(stop.about), ...selectors.flatMap((one) => (one.kind === 'id' ? [one.id] : []))];
+  function namedIds(selector: Selector): readonly NodeId[] {
+    const kept = selector.kind === 'name' ? director.names[selector.name] : undefined;
+    return selector.kind === 'id' ? [selector.id] : typeof kept === 'object' ? kept : [];
+  }
+  return [...processesIn(stop.about), ...selectors.flatMap(namedIds)];
 }
 
 /** Returns the clients to draw if a lesson shows clients: the active ones and those that the stop names, or else the first. */
@@ -59,6 +64,8 @@ export function clerksInLesson(world: Pick<World, 'nodes' | 'director' | 'script
       named.includes(id) ||
       new RegExp(`\\b${id}\\b`).test(text),
   );
-  const needsOne = !isGuess || (action !== undefined && mentionsClient(action));
+  const isAskedFor = (stop: StopAction): boolean =>
+    mentionsClient(stop) || (isGoalOpen(world.director) && actionCommands(stop).some(({ type }) => type === 'call'));
+  const needsOne = !isGuess || (action !== undefined && isAskedFor(action));
   return (shown.length === 0 && needsOne ? clerks.slice(0, 1) : shown).map(({ id }) => id);
 }
