@@ -4,7 +4,6 @@ import type { MessageId } from '../model/base/ids.ts';
 import { KV_OP_TYPES } from '../model/kv/kv.ts';
 import { KV_OP_TRAITS } from '../model/kv/opTraits.ts';
 import type {
-  CallCommand,
   ClientCall,
   Command,
   ControllerCall,
@@ -29,8 +28,11 @@ import { quoteIfNeeded } from './quote.ts';
 /** Prints a command without its time: `crash any follower`. */
 export function printCommand(command: Command): string {
   switch (command.type) {
-    case 'call':
-      return `call ${printSelector(command.clerk)} ${printRequest(command)}`;
+    case 'call': {
+      const via = command.via ? ` via ${printSelector(command.via)}` : '';
+      const first = command.first ? ` to ${printSelector(command.first)}` : '';
+      return `call ${printSelector(command.clerk)} ${printCall(command.call)}${via || first}`;
+    }
     case 'start':
       return `start ${printSelection(command.nodes)} ${quoteIfNeeded(command.value)}`;
     case 'workload':
@@ -112,12 +114,6 @@ export function printCommand(command: Command): string {
       return [`rule ${command.rule} {`, ...lines.map((line) => (line === '' ? '' : `  ${line}`)), '}'].join('\n');
     }
   }
-}
-
-/** Prints what follows the clerk in a `call`: `put x 1 via n2`. */
-export function printRequest({ call, via, first }: CallCommand): string {
-  const server = via ? `via ${printSelector(via)}` : first ? `to ${printSelector(first)}` : '';
-  return joinWords(printCall(call), server);
 }
 
 /** Prints a client's request: `put x 1`, `cas x none 2`, `vput x 1 0`, `join 100`. */

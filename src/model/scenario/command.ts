@@ -255,9 +255,6 @@ export type DiskHealth = (typeof DISK_HEALTHS)[number];
 
 export type CommandType = Command['type'];
 
-/** A command that gives a clerk one request. */
-export type CallCommand = Extract<Command, { readonly type: 'call' }>;
-
 /** A command that acts on one message. */
 export type MessageCommand = Extract<Command, { readonly message: unknown }>;
 

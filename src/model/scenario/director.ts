@@ -2,6 +2,7 @@
 
 import { NEVER, type NodeId, type StepIndex, type Tick } from '../base/ids.ts';
 import type { ScriptProblem } from '../problems/scriptProblem.ts';
+import type { Selector } from './command.ts';
 import {
   type Condition,
   isStopAction,
@@ -83,6 +84,13 @@ export function stopScript(director: Director): Director {
 /** Whether the run waits at a goal that isn't reached yet. The user's commands are then part of the lesson. */
 export function isGoalOpen({ stop }: Director): boolean {
   return stop?.action.do === 'goal' && !stop.isReached;
+}
+
+/** Returns the processes of an id or a variable. Null for any other selector, which takes the engine to resolve. */
+export function namedProcesses(selector: Selector, { names }: Director): readonly NodeId[] | null {
+  if (selector.kind === 'id') return [selector.id];
+  const kept = selector.kind === 'name' ? names[selector.name] : undefined;
+  return typeof kept === 'object' ? kept : null;
 }
 
 /** Returns the puzzle of the last stop, open or won. Null if the user has left the lesson since. */

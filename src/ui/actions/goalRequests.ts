@@ -1,10 +1,13 @@
 // The requests and entries of an open goal's `solve` lines, as menu items. A lesson has no field to type them into.
 import type { NodeId } from '../../model/base/ids.ts';
-import type { CallCommand, Command, Selector } from '../../model/scenario/command.ts';
-import { isGoalOpen } from '../../model/scenario/director.ts';
+import type { Command, Selector } from '../../model/scenario/command.ts';
+import { isGoalOpen, namedProcesses } from '../../model/scenario/director.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
+import { opText } from '../../wording/text/op.ts';
 import { selectorForId } from './action.ts';
+
+type CallCommand = Extract<Command, { readonly type: 'call' }>;
 
 /** Returns the commands that solve the open goal. A puzzle has its own list of moves, so it gives none. */
 function openSolution({ director }: World): readonly Command[] {
@@ -14,11 +17,8 @@ function openSolution({ director }: World): readonly Command[] {
 }
 
 /** Only the engine can resolve most selectors, so those may mean any process. */
-function mayMean(selector: Selector, id: NodeId, { director }: World): boolean {
-  const kept = selector.kind === 'name' ? director.names[selector.name] : undefined;
-  if (typeof kept === 'object') return kept.includes(id);
-  return selector.kind !== 'id' || selector.id === id;
-}
+const mayMean = (selector: Selector, id: NodeId, world: World): boolean =>
+  namedProcesses(selector, world.director)?.includes(id) ?? true;
 
 /** Returns the different requests that the open goal's solution sends from this client. */
 export function goalCalls(world: World, clerk: NodeId): readonly CallCommand[] {
@@ -38,12 +38,10 @@ export function goalEntryValues(world: World, server: NodeId): readonly string[]
   return [...new Set(values)];
 }
 
-/** Replaces a variable after `via` or `to` by its server, because a student doesn't see the script. */
-export function withServerIds(command: CallCommand, { director }: World): CallCommand {
-  function resolve(selector: Selector): Selector {
-    const kept = selector.kind === 'name' ? director.names[selector.name] : undefined;
-    return typeof kept === 'object' && kept[0] ? selectorForId(kept[0]) : selector;
-  }
-  const { via, first } = command;
-  return { ...command, via: via && resolve(via), ...(first && { first: resolve(first) }) };
+/** Returns a request as the client's card has it, with the server that it goes to: `get x via n1`. */
+export function requestText({ call, via, first }: CallCommand, world: World): string {
+  const selector = via ?? first;
+  const server =
+    selector?.kind === 'leader' ? selector.kind : selector && namedProcesses(selector, world.director)?.[0];
+  return server ? `${opText(call)} ${via ? 'via' : 'to'} ${server}` : opText(call);
 }

@@ -5,12 +5,11 @@ import { unusedValue } from '../../model/kv/unusedValue.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import type { ClerkNode, Node, ServerNode, World } from '../../model/world.ts';
 import { DEFAULT_WORKLOAD } from '../../scenario/bounds.ts';
-import { printRequest } from '../../scenario/printCommand.ts';
 import { later, t, verbatim } from '../../translations/translate.ts';
 import { capitalize } from '../../wording/text/richText.ts';
 import { type ActionOffer, selectorForId, type TargetAction } from './action.ts';
 import { freeClerk } from './clientActions.ts';
-import { goalCalls, goalEntryValues, withServerIds } from './goalRequests.ts';
+import { goalCalls, goalEntryValues, requestText } from './goalRequests.ts';
 import { entryCommand, isPlainRaft, nextEntryValue } from './plainEntry.ts';
 
 export const REQUESTS = [
@@ -96,7 +95,7 @@ export function goalRequests(world: World, { id }: ClerkNode): readonly GoalActi
     id: `goal-${index}`,
     label: later`Requests`,
     offer: (clerk) => {
-      const request = printRequest(withServerIds(command, world));
+      const request = requestText(command, world);
       return {
         label: capitalize(request),
         fullLabel: t`Send ${request} from ${clerk.id}`,

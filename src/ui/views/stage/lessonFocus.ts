@@ -1,8 +1,7 @@
 // Decides what a lesson highlights on the stage, and which clients the lesson shows.
 
 import type { NodeId } from '../../../model/base/ids.ts';
-import type { Selector } from '../../../model/scenario/command.ts';
-import { isGoalOpen, stopsOf } from '../../../model/scenario/director.ts';
+import { isGoalOpen, namedProcesses, stopsOf } from '../../../model/scenario/director.ts';
 import type { LessonFocus, StopAction } from '../../../model/scenario/scenario.ts';
 import { actionCommands, selectorsOf } from '../../../model/scenario/walkScript.ts';
 import { clerksOf, serversOf, type World } from '../../../model/world.ts';
@@ -42,11 +41,7 @@ function namedBy({ director }: Pick<World, 'director'>): readonly NodeId[] {
   const { stop } = director;
   if (!stop) return [];
   const selectors = isGoalOpen(director) ? actionCommands(stop.action).flatMap(selectorsOf) : [];
-  function namedIds(selector: Selector): readonly NodeId[] {
-    const kept = selector.kind === 'name' ? director.names[selector.name] : undefined;
-    return selector.kind === 'id' ? [selector.id] : typeof kept === 'object' ? kept : [];
-  }
-  return [...processesIn(stop.about), ...selectors.flatMap(namedIds)];
+  return [...processesIn(stop.about), ...selectors.flatMap((selector) => namedProcesses(selector, director) ?? [])];
 }
 
 /** Returns the clients to draw if a lesson shows clients: the active ones and those that the stop names, or else the first. */
