@@ -57,6 +57,7 @@ const VACUOUS: [reason: string, lines: string, isTrue: boolean][] = [
   ['no-answers', `${S} / crash followers / call c1 put x 1 / wait 1s / expect linearizable`, false],
   ['no-answers', `${S} / expect linearizable`, true],
   ['no-answers', `${S} / workload / expect linearizable`, true],
+  ['no-answers', `${S} / crash followers / workload / wait 5s / expect linearizable`, false],
   ['no-answers', `${S} / workload append 0 / expect appends once`, true],
   ['no-answers', `${S} / ${W} / call c1 append x a / expect appends once`, true],
   ['no-answers', `${S} / ${W} / expect appends once`, true],

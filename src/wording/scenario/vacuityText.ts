@@ -60,7 +60,7 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       );
     }
     case 'no-answers': {
-      const { client, isWaiting, hasWorkload } = vacuity;
+      const { client, isWaiting, needsTime } = vacuity;
       const isOfAppends = action.condition.kind === 'appends once';
       const call = isOfAppends ? verbatim`call ${client} append x a` : verbatim`call ${client} get x`;
       const request = isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`;
@@ -69,7 +69,7 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
           ? t`No append has been answered, so this has no answer to judge.`
           : t`No read or write has been answered, so this has no answer to judge.`,
         // One answer would end the warning, and leave the workload untested.
-        beforeText(hasWorkload ? verbatim`wait 5s` : request),
+        beforeText(needsTime ? verbatim`wait 5s` : request),
         t`If a fault prevents the answer, let a request finish before that fault.`,
       );
     }
