@@ -1,6 +1,7 @@
 // Describes a check that has failed, with the mistake in the cluster's setup that explains it, if there is one.
 import type { ShardId } from '../../model/base/ids.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
+import { isKvWrite } from '../../model/kv/opTraits.ts';
 import { CONTROLLER_GROUP, NO_OWNER, shardOf } from '../../model/kv/shard.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 import type { FailedCheck, SetupMistake } from '../../model/problems/scriptProblem.ts';
@@ -75,15 +76,15 @@ function neededShards(world: World, condition: Condition, mismatch: ConditionMis
   const { shards } = world.setup;
   if (condition.kind === 'shard') return [condition.shard];
   if ('key' in condition && condition.key !== null)
-    return hasOpenRequest(world, condition.key) ? [shardOf(condition.key, shards)] : [];
+    return hasOpenWrite(world, condition.key) ? [shardOf(condition.key, shards)] : [];
   if (mismatch.code === 'group-moving' || mismatch.code === 'group-behind') return [...Array(shards).keys()];
   const client = 'node' in mismatch ? nodeOf(world, mismatch.node) : undefined;
   const op = client?.kind === 'clerk' && client.pending?.op;
   return op && isKvOp(op) ? [shardOf(op.key, shards)] : [];
 }
 
-/** Whether a request for this key is pending or queued. Otherwise, no stuck shard keeps the key from changing. */
-function hasOpenRequest(world: World, key: string): boolean {
+/** Whether a write of this key is pending or queued. Otherwise, no stuck shard keeps the key from changing. */
+function hasOpenWrite(world: World, key: string): boolean {
   const open = clerksOf(world).flatMap(({ pending, queue }) => (pending ? [pending, ...queue] : queue));
-  return open.some(({ op }) => 'key' in op && op.key === key);
+  return open.some(({ op }) => isKvWrite(op) && op.key === key);
 }

@@ -22,8 +22,11 @@ export type Vacuity = CodedUnion<{
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };
   'still-leader': JudgedLeader;
-  /** `isWaiting`: the client has a request whose answer would count. `needsTime`: a workload has just begun to send some. */
-  'no-answers': { client: NodeId; isWaiting: boolean; needsTime: boolean };
+  /**
+   * `isWaiting`: the client has a request whose answer would count. `hasWorkload`: a workload sends such requests.
+   * `isStuck`: one was sent seconds ago.
+   */
+  'no-answers': { client: NodeId; isWaiting: boolean; hasWorkload: boolean; isStuck: boolean };
 }>;
 
 export interface VacuousCheck {

@@ -112,12 +112,23 @@ it('a replay of the sender’s moves is no try, but the same move of the reader 
   expect(tries()).toMatchObject([{ stop: 3 }]);
 });
 
-it('a link to a line that fails after a task opens there', async () => {
-  const sender = await sentLink(LESSON_TEXT.replace('reveal', 'reveal\nwait 50\nexpect no leader'), 2);
-  await sender.session.jump(['failure'], true);
+it.each([
+  ['failure', 'wait 50\nexpect no leader'],
+  ['violation', 'bug on no-dedup\ndrop next answer n1 > c1\ncall c1 append x a\nwait 2s'],
+] as const)('a link to a %s after a task opens there', async (kind, lines) => {
+  const sender = await sentLink(LESSON_TEXT.replace('reveal', `reveal\n${lines}`), 2);
+  await sender.session.jump([kind], true);
   const failed = sender.session.store.getState();
-  const { state, tries } = await receive(encodeLink(currentLink(failed)));
-  expect([state().step, state().world?.director.failures.length, tries()]).toEqual([failed.step, 1, []]);
+  const { state, tries, stop } = await receive(encodeLink(currentLink(failed)));
+  expect(failed.step).toBeGreaterThan(sender.step);
+  expect([state().step, stop()?.number, tries()]).toEqual([failed.step, 2, []]);
+});
+
+it('a link to a won puzzle opens at its start, although a guarantee breaks there', async () => {
+  const puzzle = LESSONS.find(({ id }) => id === 'puzzle-vote-not-durable')!;
+  const sent = await sentLink(`${puzzle.text}\n${FOR_STUDENTS_LINE}\n`, 1, puzzle.id);
+  const { stop } = await receive(sent.link);
+  expect([sent.stop?.isReached, stop()?.isReached]).toEqual([true, false]);
 });
 
 it('an earlier failure doesn’t let a link show an answer', async () => {

@@ -10,13 +10,22 @@ import { attemptAt, isHomework } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
 import { selectIsGoalSolved } from './solvedGoal.ts';
 
+/** Whether a line fails or a guarantee breaks in this step, and no task ends in it. The CLI links to such a step. */
+function isAtFault({ milestones, step }: PageState): boolean {
+  const kinds = milestones.filter((milestone) => milestone.step === step).map(({ kind }) => kind);
+  return (
+    (kinds.includes('failure') || kinds.includes('violation')) &&
+    !kinds.includes('reached') &&
+    !kinds.includes('answer')
+  );
+}
+
 /** Returns the stop of the task whose answer or solution is shown, if that task counts. Otherwise null. */
 export function findRevealedTask(state: PageState): number | null {
   const director = state.world?.director;
   const stop = director?.stop;
   if (!stop || director.handStep !== null || state.step === stop.step || !isHomework(state)) return null;
-  // The CLI's link to a failed line is about that line.
-  if (director.failures.some(({ step }) => step === state.step)) return null;
+  if (isAtFault(state)) return null;
   // In Play, an author's lesson is a scenario like any other.
   if (selectArea(state) !== 'learn' && !selectIsSourceHidden(state)) return null;
   const isShown = stop.right !== null || stop.isReached || selectIsGoalSolved(state);

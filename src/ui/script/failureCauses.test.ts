@@ -52,6 +52,7 @@ it.each([
   'raft 1 / snapshot-every 50 / await leader / expect leader.snapshotIndex > 0',
   `${WRITTEN} / expect n1.lastIndex - n1.snapshotIndex > 50`,
   'raft 1 / expect leader.snapshotIndex = 0',
+  `${SHARDS} / call c1 join 1 / await answered / call c1 get a / expect value a=2 on n1`,
   'raft 1 / nodes 3 snapshot 5000 / await leader / expect leader.snapshotIndex > 0',
   'raft 1 / nodes 3 / timeout n1 / await leader / expect n2.lastApplied > n2.snapshotIndex',
   `${WRITTEN} / expect n1.snapshotIndex + 9 = n1.lastApplied`,

@@ -73,8 +73,11 @@ function expectAdviceToWork([reason, script, isTrue]: (typeof VACUOUS)[number], 
 it.each(VACUOUS)('warns of %s in %s, and the advice tests the claim', (...row) => expectAdviceToWork(row, 1));
 
 // A few seeds don't show this bug.
-it('the advice for an empty history lets a workload run', () =>
-  expectAdviceToWork(['no-answers', 'clerks 3 / bug no-dedup / loss 20% / workload / expect linearizable', false], 1));
+it.each(['workload', 'partition n1 | n2 | n3 | n4 | n5 / workload / wait 4s / heal'])(
+  'the advice for an empty history gives time to %s',
+  (lines) =>
+    expectAdviceToWork(['no-answers', `clerks 3 / bug no-dedup / loss 20% / ${lines} / expect linearizable`, false], 1),
+);
 
 it('the advice tests the claim with any seed', LONG, () => {
   const property = fc.property(fc.constantFrom(...VACUOUS), fc.integer({ min: 2, max: 9999 }), expectAdviceToWork);

@@ -60,16 +60,17 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       );
     }
     case 'no-answers': {
-      const { client, isWaiting, needsTime } = vacuity;
+      const { client, isWaiting, hasWorkload, isStuck } = vacuity;
       const isOfAppends = action.condition.kind === 'appends once';
       const call = isOfAppends ? verbatim`call ${client} append x a` : verbatim`call ${client} get x`;
       const request = isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`;
+      // One answer would end the warning, and leave the workload untested. The `await` shows a fault that lasts.
+      const forWorkload = isStuck ? verbatim`${request}; wait 5s` : verbatim`wait 5s`;
       return sentences(
         isOfAppends
           ? t`No append has been answered, so this has no answer to judge.`
           : t`No read or write has been answered, so this has no answer to judge.`,
-        // One answer would end the warning, and leave the workload untested.
-        beforeText(needsTime ? verbatim`wait 5s` : request),
+        beforeText(hasWorkload ? forWorkload : request),
         t`If a fault prevents the answer, let a request finish before that fault.`,
       );
     }

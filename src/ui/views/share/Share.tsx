@@ -222,7 +222,7 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
       {lacksText && <TextLeftOut text={selectScriptText(state)} />}
       {!(lacksText && kind === 'moment') && (
         <p className="share-intro">
-          {kind === 'moment' && findRevealedTask(state) !== null
+          {kind === 'moment' && findRevealedTask({ ...state, isPreview: false }) !== null
             ? t`This link opens what you see now. Whoever hasn’t tried this task yet gets its start instead.`
             : t(LINK_KINDS[kind].about)}
         </p>
