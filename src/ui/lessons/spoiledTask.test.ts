@@ -126,7 +126,7 @@ it.each([
 
 it('a link to a won puzzle opens at its start, although a guarantee breaks there', async () => {
   const puzzle = LESSONS.find(({ id }) => id === 'puzzle-vote-not-durable')!;
-  const sent = await sentLink(`${puzzle.text}\n${FOR_STUDENTS_LINE}\n`, 1, puzzle.id);
+  const sent = await sentLink(`${puzzle.text}\n${FOR_STUDENTS_LINE}\n`, 2, puzzle.id);
   const { stop } = await receive(sent.link);
   expect([sent.stop?.isReached, stop()?.isReached]).toEqual([true, false]);
 });
