@@ -55,6 +55,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'scenario/forStudents.ts',
     'ui/lessons/countedTry.ts',
     'ui/lessons/lesson.ts',
+    'ui/lessons/outsideMove.ts',
     'ui/lessons/replay.ts',
     'ui/lessons/rewind.ts',
     'ui/store/saved/preferences.ts',
