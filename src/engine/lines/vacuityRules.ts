@@ -131,8 +131,8 @@ function nameLeader({ director, script }: World, node: NodeId): JudgedLeader {
   return held ? { node, name: held[0], isNamed: true } : { node, name: scriptFacts(script).freeName, isNamed: false };
 }
 
-/** If no request has an answer after this long, a longer wait alone may not help. */
-const STUCK_AFTER_MS = 3000;
+/** A request without an answer is overdue after this time. A longer wait alone may then not help. */
+const OVERDUE_AFTER_MS = 3000;
 
 /** None of the requests that the check judges has an answer. `sendsJudged` says whether a workload has such requests. */
 function findEmptyHistory(
@@ -145,13 +145,13 @@ function findEmptyHistory(
   const clerks = clerksOf(world).filter(({ health }) => health !== 'down');
   const waiting = clerks.find((clerk) => openRequests(world, clerk).some(isJudged));
   const client = (waiting ?? clerks[0])?.id;
-  const isStuck = judged.some(({ calledAt }) => world.now - calledAt > STUCK_AFTER_MS);
+  const isOverdue = judged.some(({ calledAt }) => world.now - calledAt > OVERDUE_AFTER_MS);
   const hasWorkload = clerks.some(
     (clerk) => clerk.load && hasActiveWorkload(clerk, world.now) && sendsJudged(clerk.load),
   );
   return client === undefined
     ? null
-    : { code: 'no-answers', client, isWaiting: waiting !== undefined, hasWorkload, isStuck };
+    : { code: 'no-answers', client, isWaiting: waiting !== undefined, hasWorkload, isOverdue };
 }
 
 /** The time from a command of the script to the next command, or to the end of the run. */

@@ -24,9 +24,9 @@ export type Vacuity = CodedUnion<{
   'still-leader': JudgedLeader;
   /**
    * `isWaiting`: the client has a request whose answer would count. `hasWorkload`: a workload sends such requests.
-   * `isStuck`: one was sent seconds ago.
+   * `isOverdue`: such a request has had no answer for several seconds.
    */
-  'no-answers': { client: NodeId; isWaiting: boolean; hasWorkload: boolean; isStuck: boolean };
+  'no-answers': { client: NodeId; isWaiting: boolean; hasWorkload: boolean; isOverdue: boolean };
 }>;
 
 export interface VacuousCheck {

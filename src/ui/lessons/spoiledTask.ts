@@ -11,7 +11,7 @@ import { selectIsSourceHidden } from './hiddenSource.ts';
 import { selectIsGoalSolved } from './solvedGoal.ts';
 
 /** Whether a line fails or a guarantee breaks in this step, and no task ends in it. The CLI links to such a step. */
-function isAtFault({ milestones, step }: PageState): boolean {
+function isFailingStep({ milestones, step }: PageState): boolean {
   const kinds = milestones.filter((milestone) => milestone.step === step).map(({ kind }) => kind);
   return (
     (kinds.includes('failure') || kinds.includes('violation')) &&
@@ -25,7 +25,7 @@ export function findRevealedTask(state: PageState): number | null {
   const director = state.world?.director;
   const stop = director?.stop;
   if (!stop || director.handStep !== null || state.step === stop.step || !isHomework(state)) return null;
-  if (isAtFault(state)) return null;
+  if (isFailingStep(state)) return null;
   // In Play, an author's lesson is a scenario like any other.
   if (selectArea(state) !== 'learn' && !selectIsSourceHidden(state)) return null;
   const isShown = stop.right !== null || stop.isReached || selectIsGoalSolved(state);

@@ -68,7 +68,7 @@ export function createLiveScript(session: Session, history: ScriptHistory, runLi
     return !isTyping && check?.text === selectScriptText(getState()) ? check : null;
   }
 
-  /** A seek would then land in that run. */
+  /** Whether a run other than an edit's is loading, such as a link's. A seek to a line would then land in that run. */
   const isOtherRunLoading = (): boolean => session.isLoading() && loading === null;
 
   /** Lets the run and the picture catch up with the check. A long run can be played before its check is done. */

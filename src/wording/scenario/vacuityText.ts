@@ -60,12 +60,12 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
       );
     }
     case 'no-answers': {
-      const { client, isWaiting, hasWorkload, isStuck } = vacuity;
+      const { client, isWaiting, hasWorkload, isOverdue } = vacuity;
       const isOfAppends = action.condition.kind === 'appends once';
       const call = isOfAppends ? verbatim`call ${client} append x a` : verbatim`call ${client} get x`;
       const request = isWaiting ? awaitAnswered(client) : `${call}; ${awaitAnswered(client)}`;
       // One answer would end the warning, and leave the workload untested. The `await` shows a fault that lasts.
-      const forWorkload = isStuck ? verbatim`${request}; wait 5s` : verbatim`wait 5s`;
+      const forWorkload = isOverdue ? verbatim`${request}; wait 5s` : verbatim`wait 5s`;
       return sentences(
         isOfAppends
           ? t`No append has been answered, so this has no answer to judge.`

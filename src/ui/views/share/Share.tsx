@@ -196,6 +196,8 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
   const [embedsHomework, setEmbedsHomework] = useState(false);
   const embedded = mayLecture && !(kind === 'students' && embedsHomework) ? asLectureLink(place) : link;
   const address = urlWithFragment(`#${encodeLink(link)}`);
+  // The editor's preview counts no tries, but the lesson that its link opens does.
+  const revealsTask = kind === 'moment' && findRevealedTask({ ...state, isPreview: false }) !== null;
   const name = scenarioFileName(scenario.title).replace('.raft', '');
   const [hasPictures, setHasPictures] = useState(false);
   const parts = describeLinkContents({
@@ -222,7 +224,7 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
       {lacksText && <TextLeftOut text={selectScriptText(state)} />}
       {!(lacksText && kind === 'moment') && (
         <p className="share-intro">
-          {kind === 'moment' && findRevealedTask({ ...state, isPreview: false }) !== null
+          {revealsTask
             ? t`This link opens what you see now. Whoever hasn’t tried this task yet gets its start instead.`
             : t(LINK_KINDS[kind].about)}
         </p>
