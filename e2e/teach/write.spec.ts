@@ -1,6 +1,7 @@
 // A lecturer writes a lesson and gives it to students.
 import { lessonTemplate } from '../../src/content/lessons/template.ts';
-import { expect, rewrite, test } from '../support/fixtures.ts';
+import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
+import { expect, offeredLink, rewrite, test } from '../support/fixtures.ts';
 
 test('a lesson is written beside its preview, outlasts a reload, and opens for students', async ({ playground }) => {
   const { page } = playground;
@@ -50,4 +51,21 @@ test('a lesson that is shared from Play opens as a lesson', async ({ playground 
   await page.goto(link);
   await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('This server leads.');
   await expect(page.getByText('has it, too')).toHaveCount(0);
+});
+
+test('Share in the preview says that a link to an answer opens at the question', async ({ playground, page }) => {
+  await playground.open();
+  await playground.menu('Write a lesson');
+  await rewrite(page.getByRole('textbox', { name: 'Lesson text' }), LESSON_TEXT);
+  await expect(page.locator('.script-verdict')).toContainText('runs to its end');
+  await page.getByRole('textbox', { name: 'Lesson text' }).getByText('How many of three').click();
+  await page.getByRole('button', { name: 'Two', exact: true }).click();
+  await expect(page.locator('#root .lesson-kind')).toHaveText('Not quite');
+  await page.locator('.topbar-share').click();
+  await page.getByRole('radio').last().check();
+  await expect(page.locator('.share-intro')).toContainText('gets its start instead');
+  const link = await offeredLink(page);
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.locator('.notice')).toContainText('opens at the task’s start');
 });
