@@ -68,4 +68,6 @@ test('Share in the preview says that a link to an answer opens at the question',
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.locator('.notice')).toContainText('opens at the task’s start');
+  await expect(page.getByRole('button', { name: 'Two', exact: true })).toBeEnabled();
+  await expect(page.getByText('One of three is no majority.')).toHaveCount(0);
 });
