@@ -24,6 +24,7 @@ const MODULES = {
   chart: () => import('./chart.ts'),
   script: () => import('./script.ts'),
   opening: () => import('./opening.ts'),
+  fileStart: () => import('./fileStart.ts'),
   link: () => import('./link.ts'),
   importers: () => import('./importers.ts'),
   clusterLogs: () => import('./clusterLogs.ts'),

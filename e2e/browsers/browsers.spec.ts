@@ -1,6 +1,4 @@
 // The same tests in Chromium, Firefox and WebKit: what depends on the browser's JavaScript engine, its workers and its layout.
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { findChromium, findFirefox, findWebKit } from '../../scripts/setup.mjs';
 import { byBreadth } from '../../scripts/suites.ts';
@@ -9,6 +7,7 @@ import { ELECTED, endOf, fingerprintOf, momentAfter, presetAt } from '../support
 import { type StaticHost, startHost } from '../support/staticHost.ts';
 import { engineAddress, fingerprintAfter, startEngine } from './builtEngine.ts';
 import type { Driver } from './driver.ts';
+import { fileStartChecks } from './fileStarts.ts';
 import { homeworkFileChecks } from './homeworkFile.ts';
 import { startWithPuppeteer } from './puppeteerDriver.ts';
 import { type Visitor, visitorOn } from './visitor.ts';
@@ -252,12 +251,6 @@ const BESIDE_CHROMIUM: Checks = {
     await click('button', 'Next stop');
     await sees('#events li', '"stop","number":1');
   },
-
-  async 'the page as one file opens from a disk'({ open, shared }) {
-    const file = pathToFileURL(join(import.meta.dirname, '../../dist/offline.html'));
-    await open(`${file}${CALLED.link}`, `#root[data-step="${CALLED.step}"]`);
-    expect((await shared()).fingerprint).toBe(CALLED.fingerprint);
-  },
 };
 
 /** These checks have found a fault of one browser, or are about what browsers do differently. */
@@ -282,7 +275,8 @@ for (const { name, variable, path, start } of BROWSERS) {
 
     const checks = Object.entries({ ...IN_ALL, ...(name !== 'Chromium' && BESIDE_CHROMIUM) });
     const sample = checks.filter(([title], i) => isInSample(name, title, i));
-    for (const [title, check] of [...byBreadth({ sample, full: checks }), ...homeworkFileChecks(name)]) {
+    const fileChecks = [...fileStartChecks(name), ...homeworkFileChecks(name)];
+    for (const [title, check] of [...byBreadth({ sample, full: checks }), ...fileChecks]) {
       test(title, async ({ baseURL }) => {
         const visitor = visitorOn(driver, String(baseURL));
         await check(visitor);

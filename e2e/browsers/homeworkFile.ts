@@ -23,7 +23,7 @@ interface Place {
   readonly address?: string;
   /** The host name of the page that frames the file, and what that page adds to the file's URL and to the iframe. */
   readonly frame?: { readonly host: string; readonly query: string; readonly attributes?: string };
-  /** The browser that tries this place in the sample. WebKit takes six times as long as the others. */
+  /** The browser that tries this place in the sample. */
   readonly sampledIn?: string;
 }
 
@@ -164,9 +164,9 @@ async function doHomeworkAcrossLogins(visitor: Visitor, site: CourseSite): Promi
   expect(JSON.parse(await handIn(visitor)).answers).toMatchObject([{ choice: 2 }, { choice: 1 }]);
 }
 
-type Check = readonly [title: string, steps: (visitor: Visitor) => Promise<void>];
+export type Check = readonly [title: string, steps: (visitor: Visitor) => Promise<void>];
 
-function onCourseSite(title: string, steps: (visitor: Visitor, site: CourseSite) => Promise<void>): Check {
+export function onCourseSite(title: string, steps: (visitor: Visitor, site: CourseSite) => Promise<void>): Check {
   return [
     title,
     async (visitor) => {
@@ -179,7 +179,6 @@ function onCourseSite(title: string, steps: (visitor: Visitor, site: CourseSite)
 /** Returns the title and the steps of each test for this browser. */
 export function homeworkFileChecks(browser: string): Check[] {
   const places = byBreadth({ sample: PLACES.filter(({ sampledIn }) => sampledIn === browser), full: PLACES });
-  // WebKit needs over a minute for it.
   const logins = onCourseSite('homework as one file keeps its answers across logins', doHomeworkAcrossLogins);
   return [
     ...places.map((place) =>
@@ -187,6 +186,6 @@ export function homeworkFileChecks(browser: string): Check[] {
         doHomework(visitor, site, place),
       ),
     ),
-    ...byBreadth({ sample: browser === 'WebKit' ? [] : [logins], full: [logins] }),
+    logins,
   ];
 }

@@ -59,6 +59,8 @@ test('a lesson starts although IndexedDB doesn’t answer, and the first answer 
 
 test('the site and a file on a disk open no database', async ({ page }) => {
   await page.addInitScript(() => {
+    // Playwright doesn't empty the storage of files on a disk between tests.
+    localStorage.clear();
     IDBFactory.prototype.open = () => {
       document.documentElement.dataset.database = '';
       return {} as IDBOpenDBRequest;

@@ -1,7 +1,7 @@
 // A course site that has only what a teacher has uploaded, and homework as one HTML file to put there.
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { builtInScenario } from '../../src/content/builtInScenario.ts';
 import { encodeLink } from '../../src/links/link.ts';
@@ -11,6 +11,8 @@ import type { Scenario } from '../../src/model/scenario/scenario.ts';
 export interface CourseSite {
   /** Serves a page at exactly this path and query, with or without a last field `embed`. Returns its URL. */
   upload(address: string, html: string): string;
+  /** Like `upload`, but `send` writes the page, and may take its time. */
+  serve(address: string, send: (response: ServerResponse) => void): string;
   /** The URL of the page after a new login. Like Moodle's, it clears the site's local storage. */
   readonly login: string;
   stop(): void;
@@ -20,17 +22,20 @@ const LOGIN_PAGE = `<!doctype html><link rel="icon" href="data:,"><h1>Dashboard<
 <script>localStorage.clear(); localStorage.setItem('-1234/sUserLogintime', Date.now());</script>`;
 
 export async function startCourseSite(): Promise<CourseSite> {
-  const pages = new Map<string, string>();
+  const pages = new Map<string, (response: ServerResponse) => void>();
   const server = createServer(({ url = '' }, response) => {
-    const html = pages.get(url.replace(/[?&]embed(=1)?$/, ''));
-    response.writeHead(html ? 200 : 404, { 'Content-Type': 'text/html' }).end(html ?? 'Not found');
+    const send = pages.get(url.replace(/[?&]embed(=1)?$/, ''));
+    response.setHeader('Content-Type', 'text/html');
+    if (send) send(response);
+    else response.writeHead(404).end('Not found');
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  function upload(address: string, html: string): string {
-    pages.set(address, html);
+  function serve(address: string, send: (response: ServerResponse) => void): string {
+    pages.set(address, send);
     return `http://127.0.0.1:${(server.address() as AddressInfo).port}${address}`;
   }
-  return { upload, login: upload('/my', LOGIN_PAGE), stop: () => server.close().closeAllConnections() };
+  const upload = (address: string, html: string): string => serve(address, (response) => response.end(html));
+  return { upload, serve, login: upload('/my', LOGIN_PAGE), stop: () => server.close().closeAllConnections() };
 }
 
 /** Returns a page with an iframe for each URL. The first is at the top left. */

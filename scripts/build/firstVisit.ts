@@ -22,6 +22,9 @@ const readScript = (name: string): string =>
 
 export const startFailureScript = (): string => readScript('showStartFailure.js');
 
+/** The site also shows that message if it hasn't started after 20 s. The single file can take longer to arrive. */
+const START_TIMEOUT = 'setTimeout(showStartFailure, 20000);';
+
 const chunksIn = (bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] =>
   Object.values(bundle).filter((output) => output.type === 'chunk');
 
@@ -29,7 +32,7 @@ export const isCatalogue = ({ moduleIds }: Pick<Rolldown.RenderedChunk, 'moduleI
   moduleIds.some((id) => /\/src\/translations\/.*\.json$/.test(id));
 
 /** Bundles a script that stands in the HTML. It uses no package, though modules that it imports do. */
-async function inlineScript(entry: string): Promise<string> {
+export async function inlineScript(entry: string): Promise<string> {
   const { output } = (await build({
     root: ROOT,
     configFile: false,
@@ -46,13 +49,15 @@ async function inlineScript(entry: string): Promise<string> {
       },
     },
   })) as Rolldown.RolldownOutput;
-  return `<script>${output[0].code.trim()}</script>`;
+  return output[0].code.trim();
 }
+
+export const readCatalogue = (language: string, name: string): Catalogue =>
+  JSON.parse(readFileSync(join(ROOT, 'src/translations', language, `${name}.json`), 'utf8').replace(/^\ufeff/, ''));
 
 /** Returns the content of each part's file of texts. Every visit has the texts of `screen`, so the others leave them out. */
 function splitTexts(language: string, owners: Map<Rolldown.OutputChunk, PartId>): [PartId, string][] {
-  const read = (name: string): Catalogue =>
-    JSON.parse(readFileSync(join(ROOT, 'src/translations', language, `${name}.json`), 'utf8').replace(/^\ufeff/, ''));
+  const read = (name: string): Catalogue => readCatalogue(language, name);
   const catalogues = ['page', 'wording', 'content'].map(read);
   const codeOf = (part: PartId): string => [...owners].flatMap(([{ code }, it]) => (it === part ? code : [])).join('');
   const common = textsInCode(codeOf('screen'), catalogues);
@@ -122,13 +127,14 @@ export function firstVisit(): { page: Plugin; worker: Plugin } {
       };
       const [early, start] = await Promise.all(['public/early.js', 'src/ui/firstVisit/start.ts'].map(inlineScript));
       const loading = `<script>document.documentElement.dataset.loading=''</script><style>${HIDDEN_POSTER}${NOTICE_ON_TOP}</style>`;
+      const watchers = startFailureScript() + START_TIMEOUT + readScript('watchFailedLinks.js');
       const data = `<script type="application/json" id="manifest">${JSON.stringify(manifest)}</script>`;
       html.source = `${html.source}`
         .replace(
           '<script src="./early.js"></script>',
-          () => `${early}${loading}<script>${startFailureScript()}${readScript('watchFailedLinks.js')}</script>`,
+          () => `<script>${early}</script>${loading}<script>${watchers}</script>`,
         )
-        .replace('<!--start-->', () => data + start);
+        .replace('<!--start-->', () => `${data}<script>${start}</script>`);
     },
   };
   return {

@@ -6,9 +6,15 @@ import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { NOTICES_FILE } from '../../src/links/noticesFile.ts';
-import { startFailureHtml } from '../../src/site/startFailure.ts';
+import { FILE_LOADING_STYLES, fileLoadingHtml } from '../../src/site/fileLoading.ts';
+import { damagedFileHtml, startFailureHtml } from '../../src/site/startFailure.ts';
+import { ENGLISH, indexCatalogues } from '../../src/translations/catalogue.ts';
+import { LANGUAGES } from '../../src/translations/languages.ts';
+import { withTranslation } from '../../src/translations/translate.ts';
+import { packCode } from '../../src/ui/firstVisit/packedCode.ts';
 import { firstScenario } from './firstScenario.ts';
-import { startFailureScript } from './firstVisit.ts';
+import { inlineScript, readCatalogue, startFailureScript } from './firstVisit.ts';
+import { inlineWorkers } from './inlineWorkers.ts';
 
 const dataUrl = (type: string, content: string | Uint8Array) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`;
@@ -32,17 +38,23 @@ export function oneFile(): Plugin {
   };
 }
 
-async function buildFile(root: string, notices: string): Promise<string> {
-  const output = { codeSplitting: false };
-  const built = (await build({
+/** Returns the page as one classic script, which contains its styles, fonts and workers. */
+async function buildCode(root: string): Promise<string> {
+  const rolldownOptions: Rolldown.RolldownOptions = {
+    // Only absolute URLs are left, so any base will do.
+    transform: { define: { 'import.meta.url': 'location.href' } },
+    // Modules are strict. The directive goes inside the function, because Vite puts a statement before a worker's code.
+    output: { format: 'iife', strict: false, intro: '"use strict";', codeSplitting: false },
+  };
+  const { output } = (await build({
     root,
     configFile: false,
     logLevel: 'error',
     base: './',
     publicDir: false,
     define: { 'import.meta.env.IS_SINGLE_FILE': 'true' },
-    plugins: [react(), firstScenario()],
-    worker: { format: 'es', rolldownOptions: { output } },
+    plugins: [inlineWorkers(), react(), firstScenario()],
+    worker: { format: 'iife', rolldownOptions },
     build: {
       write: false,
       target: 'es2023',
@@ -50,44 +62,56 @@ async function buildFile(root: string, notices: string): Promise<string> {
       modulePreload: false,
       reportCompressedSize: false,
       chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
-      rolldownOptions: { output },
+      rolldownOptions: { ...rolldownOptions, input: join(root, 'src/main.tsx') },
     },
   })) as Rolldown.RolldownOutput;
-  const files = new Map(built.output.map((file) => [file.fileName, 'code' in file ? file.code : file.source]));
-  const entry = built.output.find((file) => file.type === 'chunk' && file.isEntry);
-  const styles = [...files].flatMap(([name, content]) => (name.endsWith('.css') ? [content] : [])).join('');
-  // Inline the workers as data URLs. They are the only separate files left.
-  const code = `${files.get(entry?.fileName ?? '')}`.replace(
-    /new URL\([`"']([\w.-]+\.js)[`"'],import\.meta\.url\)\.href/g,
-    (_, name) => JSON.stringify(dataUrl('text/javascript', fileNamed(files, name))),
-  );
-  const scripts = [readFileSync(join(root, 'public', 'early.js'), 'utf8'), code, startFailureScript()].map(inScript);
+  const [entry, other] = output;
+  if (other)
+    throw new Error(`offline.html can't contain ${other.fileName}. If that is a worker, see inlineWorkers.ts.`);
+  return entry.code;
+}
+
+/** Returns the HTML in each language, one after the other. */
+function inAllLanguages(html: () => string): string {
+  const translations = LANGUAGES.map((language) => ({
+    ...ENGLISH,
+    language,
+    texts: indexCatalogues(language === 'en' ? [] : ['page', 'site'].map((name) => readCatalogue(language, name))),
+  }));
+  return translations.map((translation) => withTranslation(translation, html)).join('');
+}
+
+/** All that shows the progress or a failure comes first, so it works as soon as the first kilobytes have arrived. */
+async function buildFile(root: string, notices: string): Promise<string> {
+  const code = await buildCode(root);
+  const parts = packCode(code);
+  const early = inScript(await inlineScript('public/early.js'));
+  const start = inScript(await inlineScript('src/ui/firstVisit/startFile.ts'));
+  const failure = inScript(startFailureScript());
   const icon = dataUrl('image/svg+xml', readFileSync(join(root, 'public', 'favicon.svg')));
   return `<!doctype html>
 <html lang="en" data-moment="">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policyFor(scripts)}">
+<meta http-equiv="Content-Security-Policy" content="${policyFor([early, start, failure, code])}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>Raft Playground</title>
 <link rel="icon" href="${icon}">
-<style>${styles}</style>
+<style>${FILE_LOADING_STYLES}</style>
+<script>${early}</script>
 </head>
 <body>
-<div id="root"></div>
-${startFailureHtml()}
+<div id="root">${inAllLanguages(fileLoadingHtml)}</div>
+${inAllLanguages(startFailureHtml)}
+${inAllLanguages(damagedFileHtml)}
+<script data-chars="${code.length}" data-parts="${parts.length}">${start}</script>
+<script>${failure}</script>
 <script type="text/plain" id="${NOTICES_FILE}">${inScript(notices)}</script>
-${scripts.map((text, i) => `<script${i === 1 ? ' type="module"' : ''}>${text}</script>`).join('\n')}
+${parts.join('\n')}
 </body>
 </html>
 `;
-}
-
-function fileNamed(files: ReadonlyMap<string, string | Uint8Array>, name: string): string | Uint8Array {
-  const [, content] = [...files].find(([path]) => path.endsWith(`/${name}`)) ?? [];
-  if (content === undefined) throw new Error(`offline.html needs ${name}, but the build has no such file.`);
-  return content;
 }
 
 /** Escapes code for an inline <script>, so that nothing in it closes the element. */
@@ -98,7 +122,7 @@ function policyFor(scripts: readonly string[]): string {
   const hashes = scripts.map((text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`);
   return [
     "default-src 'none'",
-    `script-src ${hashes.join(' ')} 'wasm-unsafe-eval' data: blob:`,
+    `script-src ${hashes.join(' ')} 'wasm-unsafe-eval'`,
     'worker-src blob:',
     "style-src 'unsafe-inline'",
     'font-src data:',

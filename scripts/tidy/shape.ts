@@ -74,7 +74,7 @@ function matches(pattern: string, path: string): boolean {
 /** Where code begins: the page, the thread, the command line, the static pages, tests, benchmarks. */
 const isRoot = (path: string) =>
   isTest(path) ||
-  /^(index\.html|src\/(worker\/thread|ui\/firstVisit\/start|(debug\/)?cli\/\w+)\.ts|src\/site\/site\.(ts|css)|(bench|e2e)\/.*|[\w.]+\.config\.ts)$/.test(
+  /^(index\.html|src\/(worker\/thread|ui\/firstVisit\/start(File)?|(debug\/)?cli\/\w+)\.ts|src\/site\/(site\.(ts|css)|fileLoading\.ts)|(bench|e2e)\/.*|[\w.]+\.config\.ts)$/.test(
     path,
   );
 

@@ -18,7 +18,8 @@ import { watchUnsavedWork } from './work/unsavedWork.ts';
 /** Calls `onShown` as soon as the store has what the address names. */
 export async function openPage(onShown: () => void): Promise<void> {
   repairHistoryEntry(navigationType() === 'reload');
-  if (isSingleFile || origin === 'null')
+  // The single file's workers start from blobs anyway.
+  if (origin === 'null' && !isSingleFile)
     (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
   const frame = isEmbedded ? await import('./embed/embed.ts') : null;
   frame?.prepareFrame();

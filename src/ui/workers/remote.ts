@@ -45,7 +45,7 @@ interface QueuedRequest {
   readonly answer: (reply: RemoteReply) => void;
 }
 
-/** A worker's first answer may take this long. WebKit needs seconds to start the worker of offline.html. */
+/** A worker's first answer may take this long. The worker may have to download its code first. */
 const START_TIMEOUT_MS = 40_000;
 
 /** The worker starts with the first request. It counts as lost after `timeout` ms (wall time) without an answer. */

@@ -1,5 +1,5 @@
-// Starts workers where the page has no origin, as in a sandboxed iframe, or where their scripts have none, as the data
-// URLs of the single HTML file. Browsers require a same-origin script, so a blob imports the worker's file.
+// Starts the site's workers where the page has no origin, as in a sandboxed iframe. Browsers require a same-origin
+// script, so a blob imports the worker's file.
 const PlainWorker = Worker;
 
 /** Runs in the worker. It isn't a module, because Chromium can't start one from a blob without an origin. */

@@ -1,0 +1,61 @@
+// The script at the beginning of the single HTML file (scripts/build/oneFile.ts). It shows how much of the file has
+// arrived, and runs the page's code when all of it is there. src/site/fileLoading.ts has the elements that it shows.
+import { PART_CLASS, unpackCode } from './packedCode.ts';
+import { readerLanguage } from './reader.ts';
+
+/** After this time without a byte, the page offers a reload. Chromium tells no script that a connection has broken. */
+const SILENCE_MS = 20_000;
+
+const { chars, parts } = document.currentScript?.dataset ?? {};
+const arrivedParts = document.getElementsByClassName(PART_CLASS);
+
+function removeAll(selector: string): void {
+  for (const element of document.querySelectorAll(selector)) element.remove();
+}
+
+/** Shows the progress bar, and moves it until the file has ended. */
+function showProgress(view: HTMLElement): void {
+  const bar = view.querySelector('progress') as HTMLProgressElement;
+  const offer = view.querySelector('p') as HTMLElement;
+  let silence: ReturnType<typeof setTimeout> | undefined;
+  function update(): void {
+    bar.value = arrivedParts.length;
+    offer.hidden = true;
+    clearTimeout(silence);
+    silence = setTimeout(() => offer.removeAttribute('hidden'), SILENCE_MS);
+  }
+  const observer = new MutationObserver(update);
+  observer.observe(document.body, { childList: true, characterData: true, subtree: true });
+  document.addEventListener('DOMContentLoaded', () => {
+    observer.disconnect();
+    clearTimeout(silence);
+    offer.hidden = true;
+  });
+  offer.querySelector('button')?.addEventListener('click', () => location.reload());
+  bar.max = Number(parts);
+  update();
+  view.hidden = false;
+}
+
+/** Runs the code as an inline script, so the browser checks it against its hash in the Content Security Policy. */
+function run(code: string): void {
+  document.body.appendChild(Object.assign(document.createElement('script'), { text: code })).remove();
+}
+
+/** Runs before the listener of scripts/build/showStartFailure.js, which shows the first message that is left. */
+function start(): void {
+  const code = unpackCode(
+    Array.from(arrivedParts, (part) => part.textContent),
+    Number(chars),
+  );
+  if (code === null) removeAll('[data-start-failure=""]');
+  else run(code);
+  // A page that has started has removed the messages, and its first render replaces the progress bar.
+  if (document.querySelector('[data-start-failure]')) removeAll('.file-loading');
+}
+
+removeAll(`:is(.file-loading, [data-start-failure]):not([lang="${readerLanguage()}"])`);
+// A copy that the browser has saved from the running page has no such element.
+const view = document.querySelector<HTMLElement>('.file-loading');
+if (view) showProgress(view);
+document.addEventListener('DOMContentLoaded', start);
