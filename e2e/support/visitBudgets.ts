@@ -7,8 +7,8 @@ const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Languag
   ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
   ['shared question', 'LANGUAGE/question-split-brain.html', { en: 502, 'zh-Hans': 567 }],
   ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 508, 'zh-Hans': 573 }],
-  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 594, 'zh-Hans': 668 }],
-  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 707, 'zh-Hans': 803 }],
+  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 594, 'zh-Hans': 670 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 709, 'zh-Hans': 803 }],
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */

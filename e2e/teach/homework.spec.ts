@@ -246,6 +246,39 @@ test('a test goes on after a reload, shows no text, and is graded when its file 
   await expect(playground.view('Script')).toHaveText(/text isn’t shown/);
 });
 
+test('a finished test waits for its hand-in, until a new attempt or a lecture begins', async ({ playground }) => {
+  const { page } = playground;
+  await page.addInitScript(() => {
+    localStorage['raft-playground.lessons'] ??= '{"lesson":"quiz-logs"}';
+  });
+  await playground.open('');
+  const choices = page.getByRole('list', { name: 'Answers' }).getByRole('button');
+  const score = page.getByRole('heading', { name: /of 3 right/ });
+  for (const next of ['Continue', 'Continue', 'Next']) {
+    await choices.first().click();
+    await expect(choices.first()).toBeDisabled();
+    await button(page, next).click();
+  }
+  const file = JSON.parse((await handIn(page, 'Ada')).text);
+
+  await page.goto('./THIRD-PARTY-NOTICES.txt');
+  await page.evaluate(() => sessionStorage.clear());
+  await page.goto('./');
+  await expect(score).toBeVisible();
+  expect(JSON.parse((await handIn(page, 'Ada')).text)).toMatchObject({ lesson: file.lesson, answers: file.answers });
+  await page.keyboard.press('Escape');
+  await button(page, 'Try again').click();
+  await expect(choices.first()).toBeEnabled();
+
+  await page.getByRole('button', { name: /Lessons/ }).click();
+  await page.locator('#quiz-logs').click();
+  await expect(score).toBeVisible();
+  await page.keyboard.press('Shift+F');
+  await expect(choices.first()).toBeEnabled();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByLabel('Right', { exact: true })).toBeVisible();
+});
+
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   test(`the forward button gives up neither a question nor a goal, with motion set to ${reducedMotion}`, async ({
     playground,

@@ -138,6 +138,43 @@ test('a classmate’s link to the answer opens at the question, and spends no tr
   await expect(label(page)).toHaveText('Right!');
 });
 
+test('one press gives a task up and shows the sender’s run', { tag: '@phone' }, async ({
+  playground,
+  page,
+  isMobile,
+}) => {
+  await reopen(page, 3);
+  await crashAtGoal(playground, 'n3');
+  await press(page, 'No');
+  await expect(label(page)).toHaveText('Not quite');
+  await press(page, 'Share this moment');
+  const link = await offeredLink(page);
+  await page.goto('./THIRD-PARTY-NOTICES.txt');
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => void storage.clear()));
+  await page.clock.install();
+  await page.goto(link);
+  const offer = page.getByRole('button', { name: 'Give up and see the sender’s moment (0 points)' });
+  await expect(page.locator('.notice')).toContainText('The sender’s moves are left out.');
+  await expect(playground.node('n2')).toHaveAttribute('data-role', 'crashed');
+  await page.locator('#root .lesson-text').click();
+  await page.clock.fastForward(60_000);
+  await expect(offer).toBeInViewport({ ratio: 1 });
+  expect(await storedTries(page)).toEqual([]);
+
+  if (isMobile) await offer.tap();
+  else {
+    await expect(async () => {
+      await page.keyboard.press('Tab');
+      await expect(offer).toBeFocused({ timeout: 1 });
+    }).toPass({ intervals: [0] });
+    await page.keyboard.press('Space');
+  }
+  await expect(label(page)).toHaveText('Given up');
+  await expect(playground.node('n3')).toHaveAttribute('data-role', 'crashed');
+  await expect(page.locator('.notice')).toHaveCount(0);
+  expect(await storedTries(page)).toEqual([{ stop: 4, moves: null, right: 1 }]);
+});
+
 test('a goal’s request is in the client’s menu and inspector', { tag: '@phone-only' }, async ({ playground, page }) => {
   const goal = 'goal Write x = 5. {\nreach value x=5 on servers\nsolve call c1 put x 5\n}\nstop All have x = 5.\n';
   await page.goto(`./${homeworkAt(`raft 1\nnodes 3\ntimeout n1\nawait leader n1\n${goal}`, 1)}`);

@@ -204,7 +204,7 @@ export async function openLink(
   }
   const { store } = session;
   const outcome = await asOutsideMove(store, () =>
-    showMoment(session, { ...link, preset: link.preset ?? preset }, read.scenario, visit, isOwn),
+    showMoment(session, { ...link, preset: link.preset ?? preset }, read.scenario, visit, isOwn, hash),
   );
   if (outcome === 'failed')
     return { message: () => t`The engine couldn’t load its scenario. Reload the page to try again.`, text: null };
@@ -223,6 +223,7 @@ async function showMoment(
   scenario: Scenario,
   visit: OwnVisit | null,
   isOwn: boolean,
+  hash: string,
 ): Promise<'shown' | 'elsewhere' | 'failed'> {
   const step = Math.min(link.cursor?.step ?? 0, MAX_LINK_STEPS);
   await session.load(scenario, {
@@ -244,7 +245,7 @@ async function showMoment(
   if (!isOpen()) return 'elsewhere'; // the user has opened something else
   const task = isOwn || session.isLoading() ? null : findSpoiledTask(shown);
   if (task !== null) {
-    await openUntriedTask(session, task);
+    await openUntriedTask(session, task, () => void openLink(session, hash));
     return 'elsewhere';
   }
   showView(store, { ...link, preset: shown.preset });

@@ -18,7 +18,7 @@ import { selectCountedTryNote, selectFirstAnswerVerdict, selectIsAnswerRight } f
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
 import { selectIsSourceHidden } from './hiddenSource.ts';
 import { selectHasGivenUpGoal } from './lessonHelp.ts';
-import { quizUnderWay } from './quizUnderWay.ts';
+import { storedQuiz } from './storedQuiz.ts';
 
 let stored: Map<string, string>;
 
@@ -285,14 +285,14 @@ it('leaves a stored attempt that it can’t read as it is', async () => {
 it.each(QUIZ_EDITIONS)('a test of edition %i is under way from its first answer to its last', async (edition) => {
   const { text } = buildQuiz('logs', 7, edition);
   const { session, state, help } = await page(text, 1);
-  const stops = [quizUnderWay('quiz-logs')];
+  const stops = [storedQuiz('quiz-logs')];
   for (let question = 1; question <= 3; question++) {
     help(0);
     await session.jump(['answer'], true);
-    stops.push(quizUnderWay('quiz-logs'));
+    stops.push(storedQuiz('quiz-logs'));
     if (question < 3) await session.jump(['question'], true);
   }
-  expect(stops).toEqual([null, { text, stop: 2 }, { text, stop: 3 }, null]);
+  expect(stops).toEqual([null, { text, stop: 2 }, { text, stop: 3 }, { text, stop: null }]);
   expect(selectIsSourceHidden(state())).toBe(true);
 });
 

@@ -1,7 +1,9 @@
 // Opens a lesson or quiz: by id, the next in order, or where the reader stopped last time.
 
+import { builtInScenario } from '../../content/builtInScenario.ts';
 import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { parse } from '../../scenario/parse.ts';
 import { FIRST_LESSON } from '../app/firstScenario.ts';
@@ -9,14 +11,14 @@ import { session } from '../app/pageSession.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
 import { selectArea } from '../store/selectors.ts';
-import { NO_LESSON_HELP, pageStore } from '../store/store.ts';
+import { NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { migrateLessonBookmark } from './bookmark.ts';
 import { countDone } from './firstTries.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectIsLecture } from './lessonHelp.ts';
-import { quizUnderWay } from './quizUnderWay.ts';
 import { currentLessonId, nextLessonId, previousLessonId } from './route.ts';
+import { storedQuiz } from './storedQuiz.ts';
 
 /** Returns the scenario text of a lesson or quiz. A new quiz gets a random seed. A lecture goes on until a quiz is chosen. */
 function textOf(id: string): string | undefined {
@@ -27,17 +29,51 @@ function textOf(id: string): string | undefined {
   return text && preset !== null && isForLecture(scenario) ? withLectureMark(text) : text;
 }
 
-/** Opens a lesson or quiz at a 1-based stop (0 is the beginning). A quiz that is under way goes on. Returns false if the id is unknown. */
-export async function openLesson(id: string, stop = 0): Promise<boolean> {
-  const underWay = quizUnderWay(id);
-  const parsed = parse(underWay?.text ?? textOf(id) ?? '');
-  if (!parsed.ok) return false;
+/**
+ * Opens a lesson or quiz at a 1-based stop (0 is the beginning). A quiz that is under way goes on, and a finished one
+ * shows its score, except in a lecture. Returns false if the id is unknown.
+ */
+export function openLesson(id: string, stop = 0): Promise<boolean> {
+  const quiz = storedQuiz(id);
+  if (quiz?.stop) return loadLesson(id, quiz.text, quiz.stop);
+  if (quiz && !selectIsLecture(pageStore.getState())) return openScore(id, quiz.text);
+  return loadLesson(id, textOf(id), stop);
+}
+
+/** Begins a new attempt at a quiz. */
+export const retakeQuiz = (id: string): Promise<boolean> => loadLesson(id, textOf(id), 1);
+
+async function loadLesson(id: string, text: string | undefined, stop: number): Promise<boolean> {
+  const parsed = parse(text ?? '');
+  if (parsed.ok) await showLesson(id, parsed.scenario, stop);
+  return parsed.ok;
+}
+
+function showLesson(id: string, scenario: Scenario, stop: number): Promise<void> {
   // The first lesson, the quizzes and the puzzles open at their first stop. The steps before it only prepare the cluster.
-  const hasPuzzle = parsed.scenario.script.some(({ action }) => action.do === 'goal' && action.puzzle);
-  const first = id === FIRST_LESSON.id || chapterOfQuiz(id) || hasPuzzle ? Math.max(1, underWay?.stop ?? stop) : stop;
+  const hasPuzzle = scenario.script.some(({ action }) => action.do === 'goal' && action.puzzle);
+  const first = id === FIRST_LESSON.id || chapterOfQuiz(id) || hasPuzzle ? Math.max(1, stop) : stop;
   showArea('learn');
   pageStore.setState({ lessonHelp: NO_LESSON_HELP });
-  await session.load(parsed.scenario, { preset: id, cursor: { stop: first }, autoplay: first === 0 });
+  return session.load(scenario, { preset: id, cursor: { stop: first }, autoplay: first === 0 });
+}
+
+/** Opens a finished quiz where it ended: at its score, with the answer to its last question behind that. */
+async function openScore(id: string, text: string): Promise<boolean> {
+  const scenario = builtInScenario(text);
+  const { script } = scenario;
+  const isOpen = (state: PageState): boolean => state.scenario.script === script && !session.isLoading();
+  showLessonEnding(script, 'score');
+  await showLesson(id, scenario, Infinity);
+  if (!isOpen(pageStore.getState())) return true;
+  await session.jump(['answer'], true);
+  // A lecturer opens a quiz and then presents it, to go through its questions with the class.
+  const stopWatching = pageStore.subscribe((state) => {
+    const showsScore = isOpen(state) && selectArea(state) === 'learn' && lessonAttemptOf(script).ending !== null;
+    if (showsScore && !selectIsLecture(state)) return;
+    stopWatching();
+    if (showsScore) void retakeQuiz(id);
+  });
   return true;
 }
 

@@ -7,10 +7,12 @@ import { LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { encodeLink } from '../../links/link.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../scenario/forStudents.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
+import { dismissInfoNotices } from '../session/notices.ts';
 import { read, testSession } from '../session/page.fixture.ts';
+import { selectUserCommands } from '../store/selectors.ts';
 import { showArea } from '../store/view.ts';
 import { selectCountedTryNote, selectRightChoice } from './countedTry.ts';
-import { attemptAt, watchFirstTries } from './firstTries.ts';
+import { attemptAt, openTasks, watchFirstTries } from './firstTries.ts';
 import { replayGoalSolution } from './goalSolution.ts';
 import { LESSON_WAIT_KINDS } from './lesson.ts';
 import { asOutsideMove } from './outsideMove.ts';
@@ -153,4 +155,79 @@ it('an embedding page can show an answer without giving it up', async () => {
   const { session, state, tries } = await receive((await sentLink(HOMEWORK, 1)).link);
   await asOutsideMove(session.store, () => session.seek({ step }));
   expect([selectRightChoice(state()), tries()]).toEqual([0, []]);
+});
+
+/** The lesson's solution crashes n2, so after this move, the question has another answer. */
+const OTHER_FOLLOWER = { type: 'crash', nodes: [{ kind: 'id', id: 'n3' }] } as const;
+
+async function linkWithOwnMove() {
+  const { session } = await sentLink(HOMEWORK, 0);
+  await session.seekStop(3);
+  await session.perform(OTHER_FOLLOWER);
+  await session.jump(['question'], true);
+  await session.jump(['answer'], true);
+  return { link: encodeLink(currentLink(session.store.getState())), sent: session.store.getState() };
+}
+
+type Receiver = Awaited<ReturnType<typeof receive>>;
+
+async function pressOffer({ session, state }: Receiver) {
+  state().notices[0]!.action!.run();
+  await vi.waitFor(() => expect([session.isLoading(), state().outsideMoves]).toEqual([false, 0]), { interval: 1 });
+}
+
+it('the notice gives the task up, and opens the sender’s run', async () => {
+  const { link, sent } = await linkWithOwnMove();
+  const reader = await receive(link);
+  expect(reader.state().notices).toMatchObject([
+    { detail: 'The sender’s moves are left out.', action: { label: expect.stringContaining('0 points') } },
+  ]);
+  expect([reader.stop()?.right, stored.size]).toEqual([null, 0]);
+  await pressOffer(reader);
+  expect(reader.state().world).toEqual(sent.world);
+  expect([reader.tries(), reader.state().notices]).toEqual([[{ stop: 4, moves: null, right: 1 }], []]);
+  expect(selectCountedTryNote(reader.state())).toBe('You gave this up, so you get no point for it.');
+});
+
+for (const [runs, suite] of propertySuites({ seed: 149, numRuns: 60 }))
+  it('the notice’s action leads to the moment of any task, and spends only that task', suite, async () => {
+    const forStudents = (id: string) => `${LESSONS.find((lesson) => lesson.id === id)!.text}\n${FOR_STUDENTS_LINE}\n`;
+    const lesson = fc.constantFrom(
+      { text: HOMEWORK, presses: [2, 4, 6] },
+      { text: chapterQuiz('logs', 7), presses: [1, 3, 5] },
+      { text: forStudents('puzzle-vote-not-durable'), presses: [2] },
+    );
+    const property = fc.asyncProperty(
+      lesson,
+      fc.nat(2),
+      fc.boolean(),
+      async ({ text, presses }, index, isFirstPage) => {
+        stored.clear();
+        const sent = await sentLink(text, presses[index % presses.length]!);
+        const reader = await receive(sent.link, isFirstPage);
+        const hasMoves = selectUserCommands(sent.session.store.getState()).length > 0;
+        expect([reader.state().notices[0]?.detail !== '', stored.size]).toEqual([hasMoves, 0]);
+        await pressOffer(reader);
+        expect([reader.state().step, reader.state().notices]).toEqual([sent.step, []]);
+        expect(reader.tries()).toMatchObject([{ stop: sent.stop?.number, moves: null }]);
+        expect(openTasks(reader.state()).map(({ stop }) => stop)).not.toContain(sent.stop?.number);
+      },
+    );
+    await fc.assert(property, runs);
+  });
+
+it.each<[string, number, number, (reader: Receiver) => unknown]>([
+  ['a click elsewhere', 2, 1, ({ session }) => dismissInfoNotices(session.store)],
+  ['a hint', 4, 1, ({ session }) => session.store.setState({ lessonHelp: { stop: 3, choice: null, hints: 1 } })],
+  ['another language', 2, 1, ({ session }) => session.store.setState({ language: 'zh-Hans', notices: [] })],
+  ['an answer', 2, 0, ({ session }) => session.store.setState({ lessonHelp: { stop: 2, choice: 0, hints: 0 } })],
+  ['a move', 4, 0, ({ session }) => session.perform({ type: 'heal' })],
+  ['going back', 2, 0, ({ session }) => session.seekStop(1)],
+  ['going to Play', 2, 0, ({ session }) => showArea('play', session.store)],
+])('after %s at the link of %i presses, %i such notices are left', async (_, presses, left, act) => {
+  const reader = await receive((await sentLink(HOMEWORK.replace('solve ', 'hint Click n2.\nsolve '), presses)).link);
+  const offers = () => reader.state().notices.filter(({ action }) => action?.label.startsWith('Give up'));
+  expect(offers()).toHaveLength(1);
+  await act(reader);
+  expect(offers()).toHaveLength(left);
 });

@@ -23,10 +23,11 @@ export function dismissNotice(store: PageStore, id: number): void {
   store.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) }));
 }
 
-/** Removes informational notices, and keeps warnings and errors. */
+/** Removes informational notices, and keeps warnings, errors and lasting notices. */
 export function dismissInfoNotices(store: PageStore): void {
-  if (store.getState().notices.some(({ tone }) => tone === 'info'))
-    store.setState(({ notices }) => ({ notices: notices.filter(({ tone }) => tone !== 'info') }));
+  const { notices } = store.getState();
+  const kept = notices.filter(({ tone, isLasting }) => tone !== 'info' || isLasting);
+  if (kept.length < notices.length) store.setState({ notices: kept });
 }
 
 export const newBranchNotice = (goBack: (() => void) | null): NewNotice => ({

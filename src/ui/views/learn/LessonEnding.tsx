@@ -24,7 +24,7 @@ import {
 } from '../../lessons/firstTries.ts';
 import type { LessonEndingKind as Kind } from '../../lessons/lessonAttempt.ts';
 import { goBack, goForward, restartLesson } from '../../lessons/lessonControl.ts';
-import { openLesson } from '../../lessons/openLesson.ts';
+import { openLesson, retakeQuiz } from '../../lessons/openLesson.ts';
 import { currentLessonId, lessonIdsOfPath, pathOfLesson } from '../../lessons/route.ts';
 import type { AreaId } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
@@ -81,7 +81,7 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     <>
       <Button
         className={hasPassed || noScore ? '' : 'solid'}
-        onClick={() => void openLesson(id)}
+        onClick={() => void retakeQuiz(id)}
       >{t`Try again [as a test]`}</Button>
       <Button className={hasPassed ? 'solid' : ''} onClick={() => void goForward()}>
         {t`Next [as in a lesson]`} <ArrowRight aria-hidden />

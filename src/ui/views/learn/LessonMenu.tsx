@@ -28,7 +28,7 @@ const itemsOf = (chapter: Chapter) => [
         {
           id: quizId(chapter),
           title: t`Test yourself`,
-          summary: t`Other numbers each time. Get all answers right to earn the tick.`,
+          summary: t`Each try has other numbers. Get all answers right to earn the tick.`,
         },
       ]),
 ];

@@ -1,0 +1,34 @@
+// Finds the reader's stored attempt at a chapter's quiz, so that the quiz opens where they left it.
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
+import { namedQuiz } from '../../links/namedQuiz.ts';
+import { lessonTasks } from '../../model/scenario/director.ts';
+import { type Attempt, readAttempts } from '../store/saved/attempts.ts';
+import { openTasks } from './firstTries.ts';
+
+export interface StoredQuiz {
+  /** The quiz's scenario, in the attempt's own edition. */
+  readonly text: string;
+  /** The stop to go on at. Null if the attempt is finished. */
+  readonly stop: number | null;
+}
+
+/** Every quiz begins with a question. An attempt without a try at that one has come from somebody's link. */
+const isOwn = ({ tries }: Attempt): boolean => tries.some(({ stop }) => stop === 1);
+
+/**
+ * Returns the reader's latest own attempt, or null for a new one. If they have none, an unfinished attempt from a link
+ * goes on, because a reader who has skipped the first question leaves the same traces.
+ */
+export function storedQuiz(id: string): StoredQuiz | null {
+  const chapter = chapterOfQuiz(id);
+  const attempts = readAttempts().filter((attempt) => attempt.id === id);
+  const attempt = attempts.findLast(isOwn) ?? attempts.at(-1);
+  const text = chapter && attempt && namedQuiz(chapter, attempt)?.text;
+  if (!text) return null;
+  const scenario = builtInScenario(text);
+  const left = openTasks({ scenario, preset: id, isPreview: false });
+  const isFinished = left.at(-1)?.stop !== lessonTasks(scenario.script).at(-1)?.stop;
+  if (left[0] && !isFinished) return { text, stop: left[0].stop };
+  return isOwn(attempt) ? { text, stop: null } : null;
+}
