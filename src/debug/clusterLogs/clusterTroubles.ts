@@ -215,7 +215,7 @@ export const REFUSAL_TEXTS: Readonly<
   ],
   'log-behind': [
     (who, voters) => t`${who} stands for election, but its log is behind that of ${voters}.`,
-    later`Only a member with a newer log can win. Check in its log why it doesn’t.`,
+    later`To win, a candidate needs the votes of a majority whose logs aren’t ahead of its own. Check in the other members’ logs how their elections end.`,
   ],
   unknown: [
     (who, voters) => t`${who} stands for election, but gets no vote from ${voters}.`,

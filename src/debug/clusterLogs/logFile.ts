@@ -1,10 +1,11 @@
 // Collects the lines that we know from a log file, in one pass.
 
+import { groupBy } from '../../model/base/groupBy.ts';
 import { ETCD_LOG_FORMAT } from './etcdLines.ts';
 import { HASHICORP_LOG_FORMAT } from './hashicorpLines.ts';
 import type { LogEvent } from './logEvent.ts';
 import type { LogSystem, MemberProblemCode } from './report.ts';
-import { MAX_LOG_LINE_CHARS, type UnwrappedLogLine, unwrapLogLine } from './unwrapLine.ts';
+import { MAX_LOG_LINE_CHARS, sourceInFile, type UnwrappedLogLine, unwrapLogLine } from './unwrapLine.ts';
 
 const FORMATS = [ETCD_LOG_FORMAT, HASHICORP_LOG_FORMAT];
 /** Matches the lines of `go test` and of the labs' tester. */
@@ -54,8 +55,23 @@ function recordsIn(raw: string): string[] {
   return parts.filter((part) => TEXT_RECORD.test(part)).length > 1 ? parts : [raw];
 }
 
+/** A known line, with what decides its stream. */
+interface PickedLine extends Omit<LogStream, 'lines'> {
+  readonly event: LogEvent;
+}
+
+function groupIntoStreams(picked: readonly PickedLine[]): LogStream[] {
+  const sources = new Set(picked.map(({ source }) => source));
+  const sourceOfLine = ({ source, event }: PickedLine): string => sourceInFile({ source, text: event.text }, sources);
+  return [...groupBy(picked, (line) => `${line.system} ${sourceOfLine(line)} ${line.process}`).values()].map((own) => {
+    const first = own[0] as PickedLine;
+    const lines = own.map(({ event }) => event);
+    return { system: first.system, source: sourceOfLine(first), process: first.process, lines };
+  });
+}
+
 export function createLogEventCollector(file: string): LogEventCollector {
-  const streams = new Map<string, Omit<LogStream, 'lines'> & { readonly lines: LogEvent[] }>();
+  const picked: PickedLine[] = [];
   const proven = new Set<LogSystem>();
   const withPhrase = new Set<LogSystem>();
   let isTestOutput = false;
@@ -76,10 +92,7 @@ export function createLogEventCollector(file: string): LogEventCollector {
       if (!proven.has(system) && (proof.test(text) || signature.test(text))) proven.add(system);
       const isOwnProblem = event.problem && !COMMON_PROBLEMS.includes(event.problem);
       if (!withPhrase.has(system) && (isOwnProblem || phrases.test(text))) withPhrase.add(system);
-      const key = `${system} ${source} ${process}`;
-      const stream = streams.get(key) ?? { system, source, process, lines: [] };
-      streams.set(key, stream);
-      stream.lines.push({ ...event, file, line, text, time });
+      picked.push({ system, source, process, event: { ...event, file, line, text, time } });
     }
     const format =
       signed || proven.size > 0
@@ -109,7 +122,7 @@ export function createLogEventCollector(file: string): LogEventCollector {
     },
     streams() {
       const systems = proven.size > 0 || isTestOutput ? proven : withPhrase;
-      const known = [...streams.values()].filter(({ system }) => systems.has(system) || system === signed?.system);
+      const known = groupIntoStreams(picked).filter(({ system }) => systems.has(system) || system === signed?.system);
       return known.length === 0 && signed ? [signed] : known.map((one) => withLastLine(one, known.length === 1));
     },
   };

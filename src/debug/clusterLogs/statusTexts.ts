@@ -106,12 +106,19 @@ function sharedProblemTexts(cluster: LoggedCluster, first: Problem): [string, st
   return [sentences(text, t`The same goes for ${andList(others)}.`), check];
 }
 
+/** Whether the logs show a leader, at their end or before. */
+const showsLeader = ({ status }: LoggedCluster): boolean =>
+  [status, ...status.periods].some(({ leadership }) => leadership === 'leader');
+
 function problemTexts(cluster: LoggedCluster, { member, problem, error }: Problem): [string, string] {
   const [text, check] = PROBLEM_TEXTS[problem];
   const who = subject(cluster, member);
   const voters = cluster.status.configurations.find((one) => one.member === member)?.voters ?? [];
   if (problem === 'address-changed')
     return [sentences(text(who), t`The voters in it are at ${andList(voters)}.`), t(check)];
+  // Where a member has led, a Vault is initialised already. Initialising another would start a second cluster.
+  if (problem === 'not-initialised' && showsLeader(cluster)) return [text(who), ''];
+  if (problem === 'joins-sealed' && showsLeader(cluster)) return [text(who), t(LINK_ERROR_TEXTS.sealed.check)];
   if (DATA_PROBLEMS.includes(problem)) {
     const confirm = t`First confirm that it’s the right member: find the line that reports this in its own log, on its machine.`;
     return [text(who), sentences(confirm, t(check))];

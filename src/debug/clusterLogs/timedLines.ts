@@ -6,7 +6,7 @@ import type { ClusterLogFile } from './logFile.ts';
 import { withYear } from './logTime.ts';
 import { MAX_STEP_BACK_MS, oldestFirst } from './memberLogs.ts';
 import type { LogTime } from './report.ts';
-import { unwrapLogLine } from './unwrapLine.ts';
+import { sourceInFile, unwrapLogLine } from './unwrapLine.ts';
 
 export type TimedLine = LogEvent & { readonly time: LogTime };
 
@@ -15,13 +15,17 @@ export function timedLines(logs: readonly (readonly LogEvent[])[], files: readon
   const members = logs.map((events) => ({ events, lines: events.filter((event): event is TimedLine => !!event.time) }));
   const known = members.flatMap(({ events, lines }) => events.map((event) => ({ event, lines })));
   const knownByFile = groupBy(known, ({ event }) => event.file);
-  for (const { name: file, texts } of files) {
+  for (const { name: file, texts, streams } of files) {
+    const sources = new Set(streams.map(({ source }) => source));
+    const sourceAt = (line: number): string => sourceInFile(unwrapLogLine(texts[line - 1] ?? ''), sources);
     const own = (knownByFile.get(file) ?? []).toSorted((a, b) => b.event.line - a.event.line);
     const byLine = new Map(own.map((entry) => [entry.event.line, entry]));
     // It begins with each prefix's first known line, and then follows the file.
-    const bySource = new Map(own.map((entry) => [unwrapLogLine(texts[entry.event.line - 1] ?? '').source, entry]));
+    const bySource = new Map(own.map((entry) => [sourceAt(entry.event.line), entry]));
     for (const [i, raw] of texts.entries()) {
-      const { source, text, time } = unwrapLogLine(raw);
+      const unwrapped = unwrapLogLine(raw);
+      const { text, time } = unwrapped;
+      const source = sourceInFile(unwrapped, sources);
       const entry = byLine.get(i + 1);
       const writer = bySource.get(source);
       if (entry) bySource.set(source, entry);

@@ -59,6 +59,19 @@ export function unwrapLogLine(raw: string): UnwrappedLogLine {
   };
 }
 
+/**
+ * Returns a line's source, or else its first word if that is one of the file's `sources`. Stern's prefix is only words,
+ * so a line without a date, such as the rest of an error, doesn't show by itself that it has one.
+ */
+export function sourceInFile(
+  { source, text }: Pick<UnwrappedLogLine, 'source' | 'text'>,
+  sources: ReadonlySet<string>,
+): string {
+  if (source !== '') return source;
+  const word = /^[\s>]*(\S+) /.exec(text)?.[1] ?? '';
+  return sources.has(word) ? word : '';
+}
+
 const timeOf = (inner: LogTime | null, outer: LogTime | null): LogTime | null =>
   inner && outer ? { text: inner.text, ms: outer.ms } : (inner ?? outer);
 
