@@ -11,7 +11,8 @@ const HEAD = `# Bugs
 
 This page lists the bugs that you can switch on in the simulator. Each bug replaces one rule of Raft, of the sharded
 store or of MapReduce with a wrong version. In a [scenario](scenario.md), write a line such as \`bug vote-twice\`. In the
-web app, **Add a bug** explains the correct rule, and **Show me** runs an example.
+web app, **Add a bug** explains the correct rule, and **Show me** runs an example. A few bugs
+[can't act under every profile](#bugs-that-a-profile-keeps-from-acting).
 
 - **Found in** links to real code that had the mistake. [KVRaftDB](${KVRAFTDB_URL}) is the
   solution of MIT's 2018 labs that this project started from.
@@ -26,8 +27,53 @@ web app, **Add a bug** explains the correct rule, and **Show me** runs an exampl
 |---|---|---|---|---|
 `;
 
+/** A bug that changes no run under some setups. */
+interface InertBug {
+  readonly bug: BugId;
+  /** Each is a line of a scenario. */
+  readonly setups: readonly string[];
+  readonly reason: string;
+}
+
+const OWN_FLOW_CONTROL = "etcd's flow control doesn't ask this rule.";
+
+export const INERT_BUGS: readonly InertBug[] = [
+  {
+    bug: 'old-leader-accepted',
+    setups: ['profile etcd prevote off check-quorum off'],
+    reason:
+      "A server drops an old leader's messages before this rule is asked, unless it's a witness. With `prevote` or `check-quorum`, which this profile switches on, the bug acts.",
+  },
+  {
+    bug: 'leader-unseated',
+    setups: ['profile etcd check-quorum off'],
+    reason: 'In etcd, a server stays with its leader only with CheckQuorum.',
+  },
+  {
+    bug: 'match-goes-back',
+    setups: ['profile etcd'],
+    reason: "etcd's own rule is the same, and its flow control ignores a reply with a lower index.",
+  },
+  { bug: 'answers-each-refusal', setups: ['profile etcd'], reason: OWN_FLOW_CONTROL },
+  { bug: 'full-window', setups: ['profile etcd'], reason: OWN_FLOW_CONTROL },
+  {
+    bug: 'campaign-before-apply',
+    setups: ['profile paper', 'profile labs'],
+    reason: "A configuration counts as soon as it's in the log, so none waits to be applied.",
+  },
+];
+
+const INERT_SECTION = `
+## Bugs that a profile keeps from acting
+
+Under these setups, the bug changes nothing, so a run that passes says nothing about it.
+
+| bug | setup | why |
+|---|---|---|
+${INERT_BUGS.map(({ bug, setups, reason }) => `| \`${bug}\` | \`${setups.join('`, `')}\` | ${reason} |\n`).join('')}`;
+
 export function bugsPageMarkdown(found: ReadonlyMap<BugId, readonly DetectingTest[] | null>): string {
-  return HEAD + BUG_IDS.map((bug) => `| ${row(bug, found.get(bug)).join(' | ')} |\n`).join('');
+  return HEAD + BUG_IDS.map((bug) => `| ${row(bug, found.get(bug)).join(' | ')} |\n`).join('') + INERT_SECTION;
 }
 
 const isOfJob = (bug: BugId) => JOB_BUG_IDS.some((id) => id === bug);
