@@ -72,6 +72,11 @@ function expectAdviceToWork([reason, script, isTrue]: (typeof VACUOUS)[number], 
 
 it.each(VACUOUS)('warns of %s in %s, and the advice tests the claim', (...row) => expectAdviceToWork(row, 1));
 
+it('advises a request, and no wait, for a workload that has ended', () => {
+  const lines = `${S} / crash followers / workload until 0 / wait 1s / restart down / expect linearizable`;
+  expect(run(lines).vacuousChecks).toMatchObject([{ vacuity: { code: 'no-answers', hasWorkload: false } }]);
+});
+
 // A few seeds don't show this bug.
 it.each(['workload', 'partition n1 | n2 | n3 | n4 | n5 / workload / wait 4s / heal'])(
   'the advice for an empty history gives time to %s',

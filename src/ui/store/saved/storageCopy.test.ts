@@ -14,6 +14,7 @@ const page = {
   ...(await import('./exercises.ts')),
   ...(await import('./progress.ts')),
   ...(await import('./lessonDraft.ts')),
+  ...(await import('./questionDrafts.ts')),
   ...(await import('./workFile.ts')),
 };
 vi.resetModules();
@@ -21,7 +22,11 @@ afterAll(() => void vi.unstubAllGlobals());
 
 const { STORAGE_KEYS: KEYS } = page;
 const PANELS = KEYS.layout('react-resizable-panels:raft-playground.columns');
-const SLOTS = [KEYS.attempts, KEYS.exercises, KEYS.lessons, KEYS.draft, KEYS.lessonDraft, KEYS.copies, PANELS];
+/** Every key that the copy keeps. */
+const SLOTS = [
+  ...Object.values(KEYS).flatMap((slot) => (typeof slot === 'object' && slot.where === 'localStorage' ? slot : [])),
+  PANELS,
+];
 
 function fakeStorage(texts: Map<string, string>, beforeWrite = (_key: string) => {}): Storage {
   return {
@@ -89,6 +94,19 @@ function answer(revision: string, stop: number, choice: number): void {
   page.saveAttempt({ revision, id: null, seed: 1, tries: [...tries, { stop, choice, moves: [] }] });
 }
 
+function askQuestion(n: number): void {
+  const words = { text: `Question ${n}?`, choices: ['Yes', 'No', '', ''], reason: '' };
+  page.storeQuestionDraft({
+    ...words,
+    run: `run ${n % 3}`,
+    commands: 0,
+    right: 0,
+    marked: '',
+    played: null,
+    given: null,
+  });
+}
+
 const WRITES = {
   answer: (n: number) => answer(`lesson ${n % 2}`, n % 3, n),
   code: (n: number) => page.saveExercises({ code: { [n % 2 ? 'grantVote' : 'adoptTerm']: `return ${n};` } }),
@@ -96,6 +114,9 @@ const WRITES = {
   draft: (n: number) => page.writeStorage(KEYS.draft, `seed ${n}`),
   lessonDraft: (n: number) => page.saveLessonDraft(`stop ${n}`),
   backup: (n: number) => page.addBackups([{ of: 'run', text: `v=1&at=${n}` }]),
+  question: askQuestion,
+  prefer: (n: number) => page.updateSaved(KEYS.preferences, () => (n % 2 ? { speed: n } : { theme: 'dark' })),
+  home: (n: number) => page.saveStartArea(n % 2 ? 'play' : 'learn'),
   resize: (n: number) => page.writeStorage(PANELS, `{"left":${n}}`),
   deleteDraft: () => page.writeStorage(KEYS.draft, null),
   deleteBackup: () => page.deleteBackup(...page.readBackups().slice(0, 1)),
@@ -106,6 +127,12 @@ const write = fc.record({
   n: fc.nat(9),
 });
 const perform = ({ name, n }: { name: keyof typeof WRITES; n: number }) => WRITES[name](n);
+
+it('the properties write every key that the copy keeps', () => {
+  const texts = new Map<string, string>();
+  inTab(fakeStorage(texts), () => Object.values(WRITES).forEach((act) => void (act !== WRITES.deleteDraft && act(1))));
+  expect([...texts.keys()].toSorted()).toEqual(SLOTS.map(({ key }) => key).toSorted());
+});
 
 for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 3000 })) {
   it('two tabs read what they would read if nothing were ever cleared', suite, async () => {
@@ -184,12 +211,13 @@ for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 3000 })) {
 
 /** Returns the first choices, the texts in the editors, and all that the reader has typed or finished. */
 function facts() {
-  const { exercises, draft, lessonDraft, copies, progress } = page.readSavedWork();
+  const { exercises, draft, lessonDraft, questions, copies, progress } = page.readSavedWork();
   const tries = page
     .readAttempts()
     .flatMap((attempt) => attempt.tries.map(({ stop, choice }) => [`${attempt.revision} ${stop}`, choice]));
   const inUse = { ...exercises.code, ...(draft && { draft }), ...(lessonDraft && { lessonDraft }) };
-  const texts = new Set([...Object.values(inUse), ...copies.map(({ text }) => text), ...progress.finished]);
+  const kept = [...questions.map(page.questionText), ...copies.map(({ text }) => text)];
+  const texts = new Set([...Object.values(inUse), ...kept, ...progress.finished]);
   return { tries: Object.fromEntries(tries), inUse, texts };
 }
 
@@ -271,6 +299,28 @@ it('keeps all of a copy that doesn’t fit into localStorage', async () => {
   await browser.settle();
   expect(tab.getItem(KEYS.exercises.key)).toBe(RELEASE_1_0.localStorage[KEYS.exercises.key]);
   expect(browser.copy).toEqual({ ...RELEASE_1_0.localStorage, [KEYS.draft.key]: 'seed 2' });
+});
+
+it('keeps the copy’s drafts of questions beside those that were written without it', async () => {
+  const browser = origin();
+  inTab(await browser.open(), () => askQuestion(1));
+  await browser.settle();
+  browser.local.clear();
+  inTab(await browser.open('refused'), () => askQuestion(2));
+  const drafts = inTab(await browser.open(), page.readQuestionDrafts);
+  expect(drafts.map(({ text }) => text)).toEqual(['Question 1?', 'Question 2?']);
+});
+
+it('a restore that fills localStorage isn’t complete, although an earlier one’s end mark was left', async () => {
+  const browser = origin({ [KEYS.draft.key]: 'seed 1' });
+  await browser.open();
+  // Another tab's clearing came just before the end of that earlier restore.
+  for (const key of browser.local.keys()) if (!key.endsWith('.ended')) browser.local.delete(key);
+  browser.beforeWrite = (key) => {
+    if (key === KEYS.draft.key) throw new Error('QuotaExceededError');
+  };
+  await browser.open();
+  expect((await browser.open()).getItem(KEYS.draft.key)).toBe('seed 1');
 });
 
 it('leaves a copy in an unknown format as it is', async () => {
