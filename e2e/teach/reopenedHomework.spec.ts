@@ -153,7 +153,7 @@ test('one press gives a task up and shows the sender’s run', { tag: '@phone' }
   await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => void storage.clear()));
   await page.clock.install();
   await page.goto(link);
-  const offer = page.getByRole('button', { name: 'Give up and see the sender’s moment (0 points)' });
+  const offer = page.getByRole('button', { name: 'Give up and see what was sent (0 points)' });
   await expect(page.locator('.notice')).toContainText('The sender’s moves are left out.');
   await expect(playground.node('n2')).toHaveAttribute('data-role', 'crashed');
   await page.locator('#root .lesson-text').click();

@@ -90,7 +90,7 @@ function offerMoment(store: PageStore, moment: WithheldMoment): void {
     tone: 'info',
     title: t`The link would give this task away, so it opens at the task’s start.`,
     detail: moment.hasMoves ? t`The sender’s moves are left out.` : '',
-    action: { label: t`Give up and see the sender’s moment (0 points)`, run: giveUp },
+    action: { label: t`Give up and see what was sent (0 points)`, run: giveUp },
     isLasting: true,
   });
   const stopWatching = store.subscribe((state, before) => {
