@@ -66,7 +66,8 @@ export const INERT_BUGS: readonly InertBug[] = [
 const INERT_SECTION = `
 ## Bugs that a profile keeps from acting
 
-Under these setups, the bug changes nothing, so a run that passes says nothing about it.
+Under these setups, the bug changes nothing, so a run that passes says nothing about it. Under any profile, some bugs also
+need an option that their example sets, as \`full-window\` and \`answers-each-refusal\` need a \`window\` of 2 or more.
 
 | bug | setup | why |
 |---|---|---|

@@ -6,6 +6,7 @@ import { buildQuiz } from '../../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../../content/lessons/quizParts.ts';
 import { lessonRevision } from '../../links/studentLink.ts';
 import { countStops, lessonTasks } from '../../model/scenario/director.ts';
+import { withLectureMark } from '../../scenario/forStudents.ts';
 import { session } from '../app/pageSession.ts';
 import { read } from '../session/page.fixture.ts';
 import { readAttempts, saveAttempt } from '../store/saved/attempts.ts';
@@ -99,6 +100,21 @@ it('without an own attempt, one that skips the first question goes on only while
   expect(shown()).toEqual(['new', 1]);
 });
 
+it('giving up the first question of a classmate’s test leaves the own score', async () => {
+  store('logs', SEED, 1, 3);
+  const revision = lessonRevision(read(buildQuiz('logs', SEED + 1).text));
+  saveAttempt({ revision, id: 'quiz-logs', seed: SEED + 1, tries: [{ stop: 1, moves: null, right: 1 }] });
+  await openLesson('quiz-logs');
+  expect(shown()).toEqual([SEED, 'score']);
+});
+
+it('a student who comes from a link for the lecture gets their score', async () => {
+  store('logs', SEED, 1, 3);
+  await session.load(read(withLectureMark('raft 1\nstop One\n')), { preset: 'terms' });
+  await openLesson('quiz-logs');
+  expect(shown()).toEqual([SEED, 'score']);
+});
+
 it('a visit resumes at the score, from which Back, Next and Try again lead where they did', async () => {
   store('logs', SEED, 1, 3);
   saveLessonProgress({ finished: [], lesson: 'quiz-logs', stop: 3, revision: '' });
@@ -117,7 +133,7 @@ it('a visit resumes at the score, from which Back, Next and Try again lead where
   expect(shown()).toEqual([SEED, 'score']);
 });
 
-it('a lecture gets a new attempt, whether it begins before or after the test is opened', async () => {
+it('a presentation gets a new attempt, whether it begins before or after the test is opened', async () => {
   store('logs', SEED, 1, 3);
   await openLesson('quiz-logs');
   present();

@@ -10,7 +10,7 @@ import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { session } from '../app/pageSession.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
-import { selectArea } from '../store/selectors.ts';
+import { selectArea, selectIsPresenting } from '../store/selectors.ts';
 import { NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { migrateLessonBookmark } from './bookmark.ts';
@@ -31,12 +31,12 @@ function textOf(id: string): string | undefined {
 
 /**
  * Opens a lesson or quiz at a 1-based stop (0 is the beginning). A quiz that is under way goes on, and a finished one
- * shows its score, except in a lecture. Returns false if the id is unknown.
+ * shows its score, except in a presentation. Returns false if the id is unknown.
  */
 export function openLesson(id: string, stop = 0): Promise<boolean> {
   const quiz = storedQuiz(id);
   if (quiz?.stop) return loadLesson(id, quiz.text, quiz.stop);
-  if (quiz && !selectIsLecture(pageStore.getState())) return openScore(id, quiz.text);
+  if (quiz && !selectIsPresenting(pageStore.getState())) return openScore(id, quiz.text);
   return loadLesson(id, textOf(id), stop);
 }
 
@@ -70,7 +70,7 @@ async function openScore(id: string, text: string): Promise<boolean> {
   // A lecturer opens a quiz and then presents it, to go through its questions with the class.
   const stopWatching = pageStore.subscribe((state) => {
     const showsScore = isOpen(state) && selectArea(state) === 'learn' && lessonAttemptOf(script).ending !== null;
-    if (showsScore && !selectIsLecture(state)) return;
+    if (showsScore && !selectIsPresenting(state)) return;
     stopWatching();
     if (showsScore) void retakeQuiz(id);
   });

@@ -13,8 +13,14 @@ export interface StoredQuiz {
   readonly stop: number | null;
 }
 
-/** Every quiz begins with a question. An attempt without a try at that one has come from somebody's link. */
-const isOwn = ({ tries }: Attempt): boolean => tries.some(({ stop }) => stop === 1);
+/**
+ * Whether the reader has begun the attempt. Somebody's link leaves one without a try at the first question, which is
+ * the first stop, or with nothing but that question given up to see the link's moment (spoiledTask.ts).
+ */
+function isOwn({ tries }: Attempt): boolean {
+  const first = tries.find(({ stop }) => stop === 1);
+  return first !== undefined && (first.moves !== null || tries.length > 1);
+}
 
 /**
  * Returns the reader's latest own attempt, or null for a new one. If they have none, an unfinished attempt from a link
