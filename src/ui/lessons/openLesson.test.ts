@@ -149,3 +149,11 @@ it('a lecturer who has gone back from the score presents that attempt', async ()
   present();
   expect([session.isLoading(), shown()]).toEqual([false, [SEED, 3]]);
 });
+
+it('a presentation that begins while the score is still opening gets a new attempt too', async () => {
+  store('logs', SEED, 1, 3);
+  const opening = openLesson('quiz-logs');
+  present();
+  await opening;
+  await vi.waitFor(() => expect(shown()).toEqual(['new', 1]));
+});

@@ -58,23 +58,33 @@ function showLesson(id: string, scenario: Scenario, stop: number): Promise<void>
   return session.load(scenario, { preset: id, cursor: { stop: first }, autoplay: first === 0 });
 }
 
-/** Opens a finished quiz where it ended: at its score, with the answer to its last question behind that. */
+const isShown = ({ script }: Scenario): boolean =>
+  pageStore.getState().scenario.script === script && !session.isLoading();
+
+/** Opens a finished quiz at its score. Back leads from there to the answer to its last question. */
 async function openScore(id: string, text: string): Promise<boolean> {
   const scenario = builtInScenario(text);
-  const { script } = scenario;
-  const isOpen = (state: PageState): boolean => state.scenario.script === script && !session.isLoading();
-  showLessonEnding(script, 'score');
+  showLessonEnding(scenario.script, 'score');
   await showLesson(id, scenario, Infinity);
-  if (!isOpen(pageStore.getState())) return true;
-  await session.jump(['answer'], true);
-  // A lecturer opens a quiz and then presents it, to go through its questions with the class.
-  const stopWatching = pageStore.subscribe((state) => {
-    const showsScore = isOpen(state) && selectArea(state) === 'learn' && lessonAttemptOf(script).ending !== null;
+  if (isShown(scenario)) await session.jump(['answer'], true);
+  retakeWhenPresented(id, scenario);
+  return true;
+}
+
+/**
+ * Begins a new attempt if a presentation begins before the reader has left the score. A lecturer opens a quiz and then
+ * presents it, to go through its questions with the class.
+ */
+function retakeWhenPresented(id: string, scenario: Scenario): void {
+  function check(state: PageState): void {
+    const hasEnding = lessonAttemptOf(scenario.script).ending !== null;
+    const showsScore = hasEnding && isShown(scenario) && selectArea(state) === 'learn';
     if (showsScore && !selectIsPresenting(state)) return;
     stopWatching();
     if (showsScore) void retakeQuiz(id);
-  });
-  return true;
+  }
+  const stopWatching = pageStore.subscribe(check);
+  check(pageStore.getState());
 }
 
 /** Continues after the last stop: shows the quiz score, opens the next lesson, or shows the end screen. */
