@@ -1,16 +1,17 @@
-// Compares the start of the single HTML file with the site's, in the browser in which the file is slowest.
+// Compares the start of the single HTML file with the site's in WebKit, where the file's packing matters most.
 import { type Plugin, preview } from 'vite';
 import type { Driver } from '../e2e/browsers/driver.ts';
 import { startWebKit } from '../e2e/browsers/webkitDriver.ts';
 import { findWebKit } from '../scripts/setup.mjs';
 import { ensureBuilt } from './dist.ts';
+import { median } from './reference.ts';
 import type { Benchmark, Measured } from './row.ts';
 
 const ROUNDS = 7;
 
 /** Switches off caching, as for a first visit, and gzip, which would add the server's own time to the file's. */
-const PLAIN: Plugin = {
-  name: 'plain-responses',
+const NO_CACHE_OR_GZIP: Plugin = {
+  name: 'no-cache-or-gzip',
   configurePreviewServer({ middlewares }): void {
     middlewares.use((request, response, next) => {
       request.headers['accept-encoding'] = 'identity';
@@ -39,8 +40,6 @@ async function timeStart(driver: Driver, url: string): Promise<number> {
   return ms;
 }
 
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] as number;
-
 async function compareStarts(driver: Driver, address: string): Promise<Measured> {
   const site: number[] = [];
   const file: number[] = [];
@@ -60,7 +59,11 @@ export const fileStart: Benchmark = {
     const binary = findWebKit();
     if (binary === null) throw new Error('WebKit is missing. Run `npm run setup`, or set WEBKIT_PATH.');
     await ensureBuilt();
-    const server = await preview({ logLevel: 'silent', plugins: [PLAIN], preview: { port: 5391, host: '127.0.0.1' } });
+    const server = await preview({
+      logLevel: 'silent',
+      plugins: [NO_CACHE_OR_GZIP],
+      preview: { port: 5391, host: '127.0.0.1' },
+    });
     try {
       const driver = await startWebKit(binary);
       return await compareStarts(driver, server.resolvedUrls?.local[0] ?? '').finally(driver.close);

@@ -5,7 +5,7 @@ import type { Browser } from '@playwright/test';
 import { askWorkers, workerCode } from './inWorkers.ts';
 import type { Measured } from './row.ts';
 
-const median = (values: readonly number[]): number =>
+export const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 /** Returns the ms that new workers of a blank page, one on each core, need for `runs` seeds of each row of Figure 16. */
