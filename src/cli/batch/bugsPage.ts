@@ -35,19 +35,19 @@ interface InertBug {
   readonly reason: string;
 }
 
-const OWN_FLOW_CONTROL = "etcd's flow control doesn't ask this rule.";
+const OWN_FLOW_CONTROL = "etcd's flow control never calls the rule that the bug replaces.";
 
 export const INERT_BUGS: readonly InertBug[] = [
   {
     bug: 'old-leader-accepted',
     setups: ['profile etcd prevote off check-quorum off'],
     reason:
-      "A server drops an old leader's messages before this rule is asked, unless it's a witness. With `prevote` or `check-quorum`, which this profile switches on, the bug acts.",
+      "A server drops an old leader's messages before it calls the rule that the bug replaces, unless it's a witness. With `prevote` or `check-quorum`, which this profile switches on, the bug acts.",
   },
   {
     bug: 'leader-unseated',
     setups: ['profile etcd check-quorum off'],
-    reason: 'In etcd, a server stays with its leader only with CheckQuorum.',
+    reason: 'In etcd, only CheckQuorum makes a server ignore candidates while it hears from a leader.',
   },
   {
     bug: 'match-goes-back',
