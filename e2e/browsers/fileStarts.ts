@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
 import { byBreadth } from '../../scripts/suites.ts';
-import { PART_CLASS, packCode, unpackCode } from '../../src/ui/firstVisit/packedCode.ts';
+import { packCode, SEGMENT_CLASS, unpackCode } from '../../src/ui/firstVisit/packedCode.ts';
 import { type CourseSite, coursePage, singleFile } from '../support/courseSite.ts';
 import { momentAfter } from '../support/engine.ts';
 import { type Check, onCourseSite } from './homeworkFile.ts';
@@ -98,21 +98,21 @@ const PIECES = [
   '\r\n',
 ];
 
-/** The parts are so short that their borders divide every kind of piece. */
+/** The segments are so short that their borders divide every kind of piece. */
 async function unpackRandomTexts({ driver }: Visitor): Promise<void> {
   const text = fc.string({ unit: fc.constantFrom(...PIECES, '\ud83d', '\ude00'), maxLength: 30, size: 'max' });
   const cases = fc.sample(fc.tuple(text, fc.integer({ min: 1, max: 40 })), { seed: 1, numRuns: 300 });
-  const files = cases.map(([code, partChars]) => Buffer.from(packCode(code, partChars).join('\n')).toString());
+  const files = cases.map(([code, segmentChars]) => Buffer.from(packCode(code, segmentChars).join('\n')).toString());
   await driver.open('about:blank');
   const parsed = await driver.evaluate(
     ({ files, name }) =>
       files.map((file) =>
         Array.from(
           new DOMParser().parseFromString(file, 'text/html').getElementsByClassName(name),
-          (part) => part.textContent,
+          (segment) => segment.textContent,
         ),
       ),
-    { files, name: PART_CLASS },
+    { files, name: SEGMENT_CLASS },
   );
   const codes = cases.map(([code]) => code);
   expect(codes.map((code, index) => unpackCode(parsed[index] ?? [], code.length))).toEqual(codes);

@@ -59,11 +59,11 @@ test('the progress has the language and the colours that the page will have', as
 
 test('a file that is cut off or changed runs none of its code, and says so', async ({ page }) => {
   const html = singleFile();
-  const lastPart = html.lastIndexOf('<script');
+  const lastSegment = html.lastIndexOf('<script');
   const files = [
     ['in the licences', html.slice(0, FIRST_CHARS), /cut off/],
-    ['between two parts', html.slice(0, lastPart), /cut off/],
-    ['in the last part', html.slice(0, html.lastIndexOf('"')), /cut off/],
+    ['between two segments', html.slice(0, lastSegment), /cut off/],
+    ['in the last segment', html.slice(0, html.lastIndexOf('"')), /cut off/],
     ['in Chinese', singleFile('v=1&p=terms&lang=zh').slice(0, 100_000), /不完整.*刷新$/],
     ['with a longer word', html.replace('RequestVote', 'RequestVotes'), /changed/],
     // Only the policy's hash can tell this one.

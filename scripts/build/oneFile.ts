@@ -9,7 +9,7 @@ import { NOTICES_FILE } from '../../src/links/noticesFile.ts';
 import { FILE_LOADING_STYLES, fileLoadingHtml } from '../../src/site/fileLoading.ts';
 import { damagedFileHtml, startFailureHtml } from '../../src/site/startFailure.ts';
 import { ENGLISH, indexCatalogues } from '../../src/translations/catalogue.ts';
-import { LANGUAGES } from '../../src/translations/languages.ts';
+import { LANGUAGES, type Language } from '../../src/translations/languages.ts';
 import { withTranslation } from '../../src/translations/translate.ts';
 import { packCode } from '../../src/ui/firstVisit/packedCode.ts';
 import { firstScenario } from './firstScenario.ts';
@@ -71,23 +71,23 @@ async function buildCode(root: string): Promise<string> {
   return entry.code;
 }
 
-/** Returns the HTML in each language, one after the other. */
-function inAllLanguages(html: () => string): string {
-  const translations = LANGUAGES.map((language) => ({
-    ...ENGLISH,
-    language,
-    texts: indexCatalogues(language === 'en' ? [] : ['page', 'site'].map((name) => readCatalogue(language, name))),
+/** Returns the hidden messages of one language. The progress bar is apart, because it goes into the page's root. */
+function messagesIn(language: Language): { readonly loading: string; readonly failures: string } {
+  const catalogues = language === 'en' ? [] : ['page', 'site'].map((name) => readCatalogue(language, name));
+  return withTranslation({ ...ENGLISH, language, texts: indexCatalogues(catalogues) }, () => ({
+    loading: fileLoadingHtml(),
+    failures: startFailureHtml() + damagedFileHtml(),
   }));
-  return translations.map((translation) => withTranslation(translation, html)).join('');
 }
 
-/** All that shows the progress or a failure comes first, so it works as soon as the first kilobytes have arrived. */
+/** Returns the file's HTML. The progress bar and the messages come first, so they work with only its first kilobytes. */
 async function buildFile(root: string, notices: string): Promise<string> {
   const code = await buildCode(root);
-  const parts = packCode(code);
+  const segments = packCode(code);
   const early = inScript(await inlineScript('public/early.js'));
   const start = inScript(await inlineScript('src/ui/firstVisit/startFile.ts'));
   const failure = inScript(startFailureScript());
+  const messages = LANGUAGES.map(messagesIn);
   const icon = dataUrl('image/svg+xml', readFileSync(join(root, 'public', 'favicon.svg')));
   return `<!doctype html>
 <html lang="en" data-moment="">
@@ -102,13 +102,12 @@ async function buildFile(root: string, notices: string): Promise<string> {
 <script>${early}</script>
 </head>
 <body>
-<div id="root">${inAllLanguages(fileLoadingHtml)}</div>
-${inAllLanguages(startFailureHtml)}
-${inAllLanguages(damagedFileHtml)}
-<script data-chars="${code.length}" data-parts="${parts.length}">${start}</script>
+<div id="root">${messages.map(({ loading }) => loading).join('')}</div>
+${messages.map(({ failures }) => failures).join('\n')}
+<script data-chars="${code.length}" data-segments="${segments.length}">${start}</script>
 <script>${failure}</script>
 <script type="text/plain" id="${NOTICES_FILE}">${inScript(notices)}</script>
-${parts.join('\n')}
+${segments.join('\n')}
 </body>
 </html>
 `;

@@ -13,9 +13,10 @@ html[data-theme=dark]:has(.file-loading){color-scheme:dark}
 /** Returns the progress bar with its texts in the current language, as HTML. */
 export function fileLoadingHtml(): string {
   const bar = `<label>${t`Loading Raft Playground…`}<progress></progress></label>`;
-  const silence = t`Nothing has arrived for a while. You can wait, or reload the page.`;
-  const offer = `<p hidden="" role="status">${silence}<button>${t`Reload`}</button></p>`;
-  // WebKit paints no unfinished page until that has over 200 characters or a picture. An empty canvas counts as one.
+  const stalled = t`Nothing has arrived for a while. You can wait, or reload the page.`;
+  const offer = `<p hidden="" role="status">${stalled}<button>${t`Reload`}</button></p>`;
+  // While a page loads, WebKit paints it only once it has over 200 characters or a picture.
+  // An empty canvas counts as a picture.
   const canvas = '<canvas aria-hidden="true"></canvas>';
   return `<div class="file-loading" hidden="" lang="${currentLanguage()}">${bar}${offer}${canvas}</div>`;
 }

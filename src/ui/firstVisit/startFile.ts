@@ -1,13 +1,13 @@
 // The script at the beginning of the single HTML file (scripts/build/oneFile.ts). It shows how much of the file has
 // arrived, and runs the page's code when all of it is there. src/site/fileLoading.ts has the elements that it shows.
-import { PART_CLASS, unpackCode } from './packedCode.ts';
+import { SEGMENT_CLASS, unpackCode } from './packedCode.ts';
 import { readerLanguage } from './reader.ts';
 
-/** After this time without a byte, the page offers a reload. Chromium tells no script that a connection has broken. */
-const SILENCE_MS = 20_000;
+/** After this time without data, the page offers a reload, because Chromium fires no event for a broken connection. */
+const STALLED_AFTER_MS = 20_000;
 
-const { chars, parts } = document.currentScript?.dataset ?? {};
-const arrivedParts = document.getElementsByClassName(PART_CLASS);
+const { chars, segments } = document.currentScript?.dataset ?? {};
+const arrivedSegments = document.getElementsByClassName(SEGMENT_CLASS);
 
 function removeAll(selector: string): void {
   for (const element of document.querySelectorAll(selector)) element.remove();
@@ -17,22 +17,22 @@ function removeAll(selector: string): void {
 function showProgress(view: HTMLElement): void {
   const bar = view.querySelector('progress') as HTMLProgressElement;
   const offer = view.querySelector('p') as HTMLElement;
-  let silence: ReturnType<typeof setTimeout> | undefined;
+  let stallTimer: ReturnType<typeof setTimeout> | undefined;
   function update(): void {
-    bar.value = arrivedParts.length;
+    bar.value = arrivedSegments.length;
     offer.hidden = true;
-    clearTimeout(silence);
-    silence = setTimeout(() => offer.removeAttribute('hidden'), SILENCE_MS);
+    clearTimeout(stallTimer);
+    stallTimer = setTimeout(() => offer.removeAttribute('hidden'), STALLED_AFTER_MS);
   }
   const observer = new MutationObserver(update);
   observer.observe(document.body, { childList: true, characterData: true, subtree: true });
   document.addEventListener('DOMContentLoaded', () => {
     observer.disconnect();
-    clearTimeout(silence);
+    clearTimeout(stallTimer);
     offer.hidden = true;
   });
   offer.querySelector('button')?.addEventListener('click', () => location.reload());
-  bar.max = Number(parts);
+  bar.max = Number(segments);
   update();
   view.hidden = false;
 }
@@ -45,7 +45,7 @@ function run(code: string): void {
 /** Runs before the listener of scripts/build/showStartFailure.js, which shows the first message that is left. */
 function start(): void {
   const code = unpackCode(
-    Array.from(arrivedParts, (part) => part.textContent),
+    Array.from(arrivedSegments, (segment) => segment.textContent),
     Number(chars),
   );
   if (code === null) removeAll('[data-start-failure=""]');

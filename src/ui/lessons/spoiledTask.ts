@@ -91,7 +91,7 @@ function offerMoment(store: PageStore, moment: WithheldMoment): void {
     title: t`The link would give this task away, so it opens at the task’s start.`,
     detail: moment.hasMoves ? t`The sender’s moves are left out.` : '',
     action: { label: t`Give up and see what was sent (0 points)`, run: giveUp },
-    isLasting: true,
+    isPersistent: true,
   });
   const stopWatching = store.subscribe((state, before) => {
     const offer = state.notices.find(isOffer);

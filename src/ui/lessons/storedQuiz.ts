@@ -24,7 +24,7 @@ function isOwn({ tries }: Attempt): boolean {
 
 /**
  * Returns the reader's latest own attempt, or null for a new one. If they have none, an unfinished attempt from a link
- * goes on, because a reader who has skipped the first question leaves the same traces.
+ * goes on, because it can't be told from one in which the reader has skipped the first question.
  */
 export function storedQuiz(id: string): StoredQuiz | null {
   const chapter = chapterOfQuiz(id);

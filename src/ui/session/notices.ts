@@ -23,10 +23,10 @@ export function dismissNotice(store: PageStore, id: number): void {
   store.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) }));
 }
 
-/** Removes informational notices, and keeps warnings, errors and lasting notices. */
+/** Removes informational notices, and keeps warnings, errors and persistent notices. */
 export function dismissInfoNotices(store: PageStore): void {
   const { notices } = store.getState();
-  const kept = notices.filter(({ tone, isLasting }) => tone !== 'info' || isLasting);
+  const kept = notices.filter(({ tone, isPersistent }) => tone !== 'info' || isPersistent);
   if (kept.length < notices.length) store.setState({ notices: kept });
 }
 

@@ -64,8 +64,8 @@ export interface Notice {
   readonly action: { readonly label: string; readonly run: () => void } | null;
   /** The notice isn't about the run, so it stays when an edit of the script replaces the run. */
   readonly outlastsEdits?: true;
-  /** Neither time nor the user's next key or click removes the notice. Whoever has shown it does. */
-  readonly isLasting?: true;
+  /** The notice has no time limit, and the user's next key or click doesn't dismiss it. */
+  readonly isPersistent?: true;
 }
 
 /** An error screen that replaces the page's main part. Its texts are translated when shown, because the language can change. */

@@ -1,5 +1,5 @@
 // Shows notifications in their own area. Infos and warnings disappear after a time, infos also on the user's next action. Errors
-// and lasting notices stay.
+// and persistent notices stay.
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { t } from '../../../translations/translate.ts';
@@ -47,13 +47,13 @@ export function Notices() {
 const announced = new WeakSet<Notice>();
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {
-  const { id, tone, title, detail, action, isLasting } = notice;
+  const { id, tone, title, detail, action, isPersistent } = notice;
   useEffect(() => {
     const stay = DURATION_MS[tone];
-    if (stay === null || isLasting) return;
+    if (stay === null || isPersistent) return;
     const timer = setTimeout(() => dismissNotice(pageStore, id), stay);
     return () => clearTimeout(timer);
-  }, [id, tone, isLasting]);
+  }, [id, tone, isPersistent]);
   useEffect(() => {
     if (!announced.has(notice)) for (const text of [notice.title, notice.detail]) announce(text);
     announced.add(notice);
