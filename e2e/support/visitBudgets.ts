@@ -5,14 +5,14 @@ export const MOMENT = '#v=1&p=first-election';
 
 const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Language, number>][] = [
   ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
-  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 502, 'zh-Hans': 567 }],
-  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 508, 'zh-Hans': 573 }],
-  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 594, 'zh-Hans': 670 }],
-  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 709, 'zh-Hans': 803 }],
+  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 505, 'zh-Hans': 571 }],
+  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 511, 'zh-Hans': 577 }],
+  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 598, 'zh-Hans': 675 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 713, 'zh-Hans': 803 }],
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */
-export const EDITOR_BUDGET_KB = 209;
+export const EDITOR_BUDGET_KB = 214;
 
 interface Visit {
   readonly name: string;

@@ -11,6 +11,7 @@ import type { TaskId } from './jobs/mapreduce.ts';
 import type { ClientOp, Op } from './kv/kv.ts';
 import type { OpResult } from './kv/kvState.ts';
 import type { FailedAttempt, Obstacle, RequestEntry } from './kv/requestObstacle.ts';
+import type { LinkFact } from './network/linkFacts.ts';
 import type { Envelope } from './network/message.ts';
 import type { Configuration, MemberKind, VotingLists } from './raft/members.ts';
 import type { Command } from './scenario/command.ts';
@@ -25,6 +26,8 @@ export interface Action {
   readonly command: Command;
   /** The processes that it acted on. For a partition into two sides, those of the smaller side. */
   readonly nodes: readonly NodeId[];
+  /** What it has done to the links, beyond its own words. Absent if there is nothing to add. */
+  readonly linkFacts?: readonly LinkFact[];
   /** It acted on just one process, which was its group's leader. */
   readonly isOnLeader: boolean;
   /** The request or the entry that it has made. */

@@ -2,6 +2,7 @@
 
 import type { NodeId, StepIndex, Term, Tick } from './base/ids.ts';
 import type { Event } from './event.ts';
+import type { PartitionCaveat } from './network/linkFacts.ts';
 import type { Command } from './scenario/command.ts';
 import type { Annotation, UserCommand } from './scenario/scenario.ts';
 
@@ -53,6 +54,7 @@ export interface Milestone {
   readonly term: Term;
   readonly text: string;
   readonly command?: Command;
+  readonly caveat?: PartitionCaveat;
   readonly event?: Event;
   readonly by: 'world' | 'script' | 'hand' | 'nemesis';
 }

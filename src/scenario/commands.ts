@@ -30,7 +30,7 @@ import {
   expectWord,
   isAtEnd,
   isNext,
-  type ParseError,
+  ParseError,
   peek,
   peekValue,
   type Reader,
@@ -50,6 +50,7 @@ import {
   readSelector,
 } from './selectors.ts';
 import { CONTROLLER_CALL_WORDS, readControllerCall } from './shards.ts';
+import { isAimedCommand } from './undoCommands.ts';
 
 /** For each command, the function that reads its arguments. */
 const COMMAND_READERS: { readonly [T in CommandType]: (reader: Reader) => Command } = {
@@ -111,7 +112,12 @@ export function readCommand(reader: Reader): Command {
   const misplaced = missingClientError(reader);
   if (misplaced) throw misplaced;
   const word = readOneOf(reader, COMMAND_WORDS, 'command');
-  return COMMAND_READERS[word](reader);
+  try {
+    return COMMAND_READERS[word](reader);
+  } catch (problem) {
+    if (!(problem instanceof ParseError) || problem.error.code !== 'singular' || !isAimedCommand(word)) throw problem;
+    throw new ParseError({ ...problem.error, command: word });
+  }
 }
 
 /** Returns the error for a request without `call` and a client, such as `put x 1`. Returns null for other input. */

@@ -16,7 +16,7 @@ function printed(script: string) {
 function corrected(text: string) {
   const read = parse(text);
   const edit = read.ok ? null : correctionOf(text, read.errors[0]);
-  return edit?.text ?? null;
+  return edit && 'text' in edit ? edit.text : null;
 }
 
 it.each([

@@ -1,7 +1,10 @@
-// Finds the edit that corrects a parse error, so that an editor can offer it as one click. The parser has the last word on each.
+// Finds the edit that corrects a parse error, so that an editor can offer it as one click. The result must parse, and
+// do what the typed words evidently mean.
 
 import type { ScenarioError } from './errors.ts';
 import { parse } from './parse.ts';
+import { judgeReading } from './readings/judgeReading.ts';
+import type { Ambiguity } from './readings/proposal.ts';
 import { type Repair, repairsOf, replaced, spanOf, timeForLine } from './repairs.ts';
 import { synonymsOf } from './synonyms.ts';
 
@@ -20,8 +23,11 @@ function errorsOf(text: string): ScenarioError[] {
   return read.ok ? [] : read.errors.filter(({ code }) => code !== 'no-header');
 }
 
-/** Returns null unless the parser accepts the corrected line, or it begins a check. The lines of `text` must end with LF. */
-export function correctionOf(text: string, error: ScenarioError): Correction | null {
+/**
+ * Returns a correction if the parser accepts its line, or it begins a check. Returns an ambiguity if that line may not
+ * be what was meant. The lines of `text` must end with LF.
+ */
+export function correctionOf(text: string, error: ScenarioError): Correction | Ambiguity | null {
   if (error.code === 'no-header') return headerCorrection(text, error, error.found);
   const start: Repair = { text, line: error.line };
   const tried = new Set([text]);
@@ -43,9 +49,13 @@ export function correctionOf(text: string, error: ScenarioError): Correction | n
 
   const found = search(start, error);
   if (!found) return begunCheck(text, error);
-  const line = lineOf(found);
+  const lines = found.text.split('\n');
+  const index = found.line - 1;
+  const reading = judgeReading(lineOf(start), lines[index] ?? '', lines.slice(0, index).join('\n'));
+  if (typeof reading !== 'string') return reading;
+  const line = reading.trim();
   const label = !found.option ? line : line === lineOf(start) ? found.option : `${found.option} … ${line}`;
-  return { ...found, label };
+  return { ...found, text: lines.with(index, reading).join('\n'), label };
 }
 
 /** Returns the error without the suggestions that don't make its line parse, or that its correction doesn't follow. */

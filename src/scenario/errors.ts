@@ -1,4 +1,5 @@
 // The parser's errors, as codes with values. Their messages are in src/wording/scenario/errors.ts.
+
 import type { GroupId, NodeId } from '../model/base/ids.ts';
 import type { Impossibility } from '../model/drawing/answers.ts';
 import type { Drawing } from '../model/drawing/drawing.ts';
@@ -12,6 +13,7 @@ import type {
   StatementBlockKind,
 } from './expected.ts';
 import type { TokenError } from './tokens.ts';
+import type { AimedCommand } from './undoCommands.ts';
 
 /** A parse error with its position. `line` and `column` start at 1, and `length` is in characters. */
 export type ScenarioError = SyntaxProblem & { readonly line: number; readonly column: number; readonly length: number };
@@ -91,7 +93,8 @@ type NumberError =
 type ProcessError =
   | { code: 'any-twice' }
   | { code: 'bad-draw'; most: number }
-  | { code: 'singular'; word: string; plural: string }
+  /** `command` is there if the word follows a command for which no random server is right. */
+  | { code: 'singular'; word: string; plural: string; command?: AimedCommand }
   | { code: 'unknown-process'; found: string; meant: readonly string[] }
   | { code: 'unknown-server'; found: string; servers: readonly NodeId[] }
   | MissingProcess

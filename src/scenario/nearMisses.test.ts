@@ -49,7 +49,7 @@ n2 crashes ⇒ crash n2
 start n2 ⇒ restart n2
 pause n1 for 2s ⇒ pause n1; wait 2s; resume n1
 partition A B | C D E ⇒ partition n1 n2 | n3 n4 n5
-partition {n1, n2} {n3} ⇒ partition n1, n2 | n3
+nodes 3 / partition {n1, n2} {n3} ⇒ nodes 3 / partition n1, n2 | n3
 partition n1 from the rest ⇒ partition n1 | rest
 drop AppendEntries from n1 to n2 ⇒ drop next AppendEntries n1 > n2
 deliver RequestVote n1 > n3 ⇒ deliver next RequestVote n1 > n3
@@ -57,7 +57,6 @@ duplicate RequestVote from n1 to n3 ⇒ duplicate next RequestVote n1 > n3
 await n3.snapshot > 0 ⇒ await n3.snapshotIndex > 0
 transfer leadership to n2 ⇒ transfer n2
 write x 1 ⇒ call c1 put x 1
-call c1 get x from n2 ⇒ call c1 get x via n2
 call c2 get x ⇒ clients 2 / call c2 get x
 nodes 3 clerks 2 / c3 get x ⇒ nodes 3 clients 3 / call c3 get x
 nodes 3 / add learner n4 ⇒ spares 1 / nodes 3 / add n4 as learner

@@ -48,6 +48,8 @@ const SPLIT_OPTION = new RegExp(
 
 const lastClient = (above: string): string => [...above.matchAll(/\bcall (c\d+)/g)].at(-1)?.[1] ?? 'c1';
 
+const FIXED_ELECTION = phrase`election(?:[ _-]?(?:timeout|interval))?(?: ?[=:] ?| )(\d+) ?(ms|s)?`;
+
 /** With a fixed timeout, the servers would split every vote. The paper's range also ends at twice its start. */
 function electionRange([, amount, unit]: readonly string[]): string {
   const least = Number(amount) * (unit?.toLowerCase() === 's' ? 1000 : 1);
@@ -58,7 +60,7 @@ const STATEMENTS: readonly Rewrite[] = [
   // setup
   [phrase`(\d+) (nodes|servers|clients)`, '$2 $1'],
   [phrase`cluster (?:of )?(\d+)(?: nodes| servers)?`, 'nodes $1'],
-  [phrase`election(?:[ _-]?(?:timeout|interval)(?: ?[=:] ?| )| ?[=:] ?)(\d+) ?(ms|s)?`, electionRange],
+  [FIXED_ELECTION, electionRange],
   [phrase`(nodes|servers|clients|seed|prevote|latency|heartbeat|election) ?[=:] ?(.+)`, '$1 $2'],
   [phrase`(election|heartbeat)[ _-]?(?:timeout|interval) (\d.*)`, '$1 $2'],
   [phrase`(?:enable )?(pre-?vote|check-?quorum|read-?index|lease-reads)(?: true)?`, '$1 on'],
@@ -87,7 +89,11 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(?:heal|uncut|unblock|connect) (SERVER\W+SERVER)`, 'mend $1'],
   [phrase`(?:block|disconnect|partition) (SERVER ?[<>-]+ ?SERVER)`, 'cut $1'],
   [phrase`drop (?:all |messages )+(?:from )?(SERVER) ?> ?(SERVER)`, 'cut $1 > $2'],
-  [phrase`(drop|delay|deliver|duplicate) (\w+) (?:from )?(SERVER ?>.+)`, '$1 next $2 $3'],
+  // `next` acts on one message, so a plural or several receivers mean something else.
+  [
+    phrase`(drop|delay|deliver|duplicate) (AppendEntries|\w+(?<!s)) (?:from )?(SERVER ?> ?(?!followers|servers|all|rest)\S+(?: \d.*)?)`,
+    '$1 next $2 $3',
+  ],
   [phrase`(?:delay|latency|slow) (SERVER ?<?> ?SERVER) (?:by )?(\d.*)`, 'link $1 latency $2'],
   [phrase`(?:disconnect|isolate) (.+) from (.+)`, 'cut $1 <> $2'],
   [phrase`cut(?: off)? (SERVER)(?: off)?`, 'cut $1 <> rest'],
@@ -99,7 +105,6 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(?:call )?(?:write|set) (.+)`, 'put $1'],
   [phrase`(?:call )?read (.+)`, 'get $1'],
   [new RegExp(`^call ((?:${KV_OP_TYPES.join('|')}) .+)$`, 'i'), 'call c1 $1'],
-  [phrase`(call \S+ .+) (?:on|at|from) (SERVER)`, '$1 via $2'],
   [phrase`(call \S+) (to|via) (SERVER) (.+)`, '$1 $4 $2 $3'],
   // waiting and checking
   [phrase`(?:await|(?:wait|run|sleep) for|run) (\d[\d.]* ?(?:ms|s|seconds?)?)`, 'wait $1'],
@@ -211,8 +216,13 @@ const SET_OPTION = new RegExp(
 );
 
 /** Returns the setup line that `set nodes 3` means, or null for any other statement. */
-export const optionMeant = (statement: string): string | null =>
-  SET_OPTION.test(statement) ? statement.replace(SET_OPTION, '$1 ').trimEnd() : null;
+export function optionMeant(statement: string): string | null {
+  if (!SET_OPTION.test(statement)) return null;
+  return statement
+    .replace(SET_OPTION, '$1 ')
+    .trimEnd()
+    .replace(FIXED_ELECTION, (...parts) => electionRange(parts));
+}
 
 /** Limits the work of the patterns. Nobody types a longer statement by hand. */
 const MAX_CHARACTERS = 200;

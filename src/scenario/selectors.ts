@@ -48,6 +48,8 @@ const SINGULAR: Readonly<Record<string, SelectorWord>> = {
   client: 'clerks',
 };
 
+export const SINGULAR_WORDS: readonly string[] = Object.keys(SINGULAR);
+
 const ALIASES: Readonly<Record<string, SelectorWord>> = { clients: 'clerks' };
 
 function selectorWordOf(word: string): SelectorWord | undefined {

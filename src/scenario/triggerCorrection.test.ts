@@ -36,7 +36,8 @@ it('corrects a refused breakpoint as the script corrects that condition', () => 
     const text = `${TEXT}expect ${typed}`;
     const [advice, result] = [adviceFor(typed), parse(text)];
     if (advice?.correction) expect(parseTrigger(advice.correction, scenario).ok).toBe(true);
-    const label = result.ok ? undefined : correctionOf(text, result.errors[0])?.label;
+    const correction = result.ok ? null : correctionOf(text, result.errors[0]);
+    const label = correction && 'label' in correction ? correction.label : undefined;
     if (!advice || !label) return;
     compared++;
     const meaning = (one: string) => ({ ...parseTrigger(one, scenario), text: '' });

@@ -10,6 +10,7 @@ import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { Command } from '../model/scenario/command.ts';
+import type { Remark } from '../model/scenario/lineRemark.ts';
 import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
 import type { PlacedNote } from '../model/scenario/moment.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
@@ -89,6 +90,7 @@ export interface LineResult {
   readonly hits?: LineHits;
   readonly miss?: Miss;
   readonly vacuous?: VacuousCheck;
+  readonly remark?: Remark;
   readonly arrivalAdvice?: ArrivalAdvice;
   readonly breach?: LineBreach;
   /** The line has one of the trial's `commandsWithoutEffect`. */

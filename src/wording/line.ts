@@ -12,7 +12,7 @@ import { violationText } from './breaches/violation.ts';
 import { fileListText, jobMessageLine } from './jobs/jobMessage.ts';
 import { commandRefusalLine, missingInputLine, ruleFaultLine, scriptProblemLine } from './problemLine.ts';
 import { recordedFindingDetail } from './problems/recordedFinding.ts';
-import { commandText } from './scenario/commandText.ts';
+import { commandText, withCaveat } from './scenario/commandText.ts';
 import { indexTermText, opText } from './text/op.ts';
 import { configInResult, opResultText } from './text/opResult.ts';
 
@@ -210,7 +210,7 @@ const LINES: Lines = {
   NodePaused: (e) => `${e.node} pause`,
   NodeResumed: (e) => `${e.node} resume`,
   CommandPerformed: (e) =>
-    `${who(e.line)} ${commandText(e.command)}${e.nodes.length > 0 ? ` (${e.nodes.join(' ')})` : ''}`,
+    `${who(e.line)} ${withCaveat(`${commandText(e.command)}${e.nodes.length > 0 ? ` (${e.nodes.join(' ')})` : ''}`, e.caveat)}`,
   CommandIgnored: (e) => `${who(e.line)} ignored: ${commandText(e.command)} (${commandRefusalLine(e.refusal)})`,
   StopReached: (e) => `${who(e.line)} ${e.stop} ${oneLine(e.text)}`,
   AnswerShown: (e) => `${who(e.line)} answer ${oneLine(e.text)}`,

@@ -19,8 +19,9 @@ const RUN = v.object({
   faults: v.array(FAULT),
   linesWithoutEffect: v.array(v.number()),
   missedFaults: v.array(v.object({ line: v.number(), miss: v.picklist(MISSES) })),
-  // The reports of earlier releases lack this.
+  // The reports of earlier releases lack these.
   vacuousLines: v.optional(v.array(v.number()), []),
+  remarkedLines: v.optional(v.array(v.number()), []),
 });
 export const NOTABLE_SEEDS = v.object({ name: v.string(), runs: v.array(RUN) });
 

@@ -70,9 +70,10 @@ export async function runRows(
       linesWithoutEffect,
       missedFaults = [],
       vacuousLines = [],
+      remarkedLines = [],
     } = output;
-    if (verdict !== 'unchecked' && [found, linesWithoutEffect, missedFaults, vacuousLines].flat().length > 0)
-      notable[row]?.push({ seed, faults: found, linesWithoutEffect, missedFaults, vacuousLines });
+    const findings = { faults: found, linesWithoutEffect, missedFaults, vacuousLines, remarkedLines };
+    if (verdict !== 'unchecked' && Object.values(findings).flat().length > 0) notable[row]?.push({ seed, ...findings });
     printLines(lines);
     totals[verdict]++;
     if (dot) rows[row]?.dots.push({ seed, values: dot.values });

@@ -57,13 +57,14 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
   const { name, row, codeNotRun, output } = plan;
   if (output === 'table' && seed !== null && plan.until === null) {
     const dot = runDot(plan.scenario, seed, plan.data);
-    const { faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [] } = dot;
+    const { faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [], remarkedLines = [] } = dot;
     return {
       seed,
       faults,
       linesWithoutEffect,
       missedFaults,
       vacuousLines,
+      remarkedLines,
       verdict: dot.ok ? 'passed' : 'failed',
       lines: [],
       steps: dot.steps,
@@ -85,6 +86,7 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
     linesWithoutEffect: outcome.linesWithoutEffect,
     missedFaults: outcome.missedFaults,
     vacuousLines: outcome.vacuousChecks.map(({ line }) => line),
+    remarkedLines: outcome.remarks.map(({ line }) => line),
     lines: output === 'table' ? [] : lines,
     steps: outcome.world.step,
     dot,

@@ -18,6 +18,7 @@ import { eventLine } from '../../wording/line.ts';
 import { missingInputLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { fateText, missAdviceText } from '../../wording/scenario/fateText.ts';
 import { noEffectText } from '../../wording/scenario/noEffectText.ts';
+import { remarkText } from '../../wording/scenario/remarkText.ts';
 import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
@@ -32,6 +33,7 @@ export function scenarioResultJson(name: string, outcome: HeadlessResult): objec
   const { scenario, world, ok, failures, violations, history } = outcome;
   const notes = notesOf(outcome);
   const vacuousChecks = outcome.vacuousChecks.map(({ line, vacuity }) => ({ line, reason: vacuity.code }));
+  const remarks = outcome.remarks.map(({ line, remark }) => ({ line, reason: remark.code }));
   return {
     scenario: name,
     seed: scenario.setup.seed,
@@ -56,6 +58,7 @@ export function scenarioResultJson(name: string, outcome: HeadlessResult): objec
     linesWithoutEffect: outcome.linesWithoutEffect,
     ...(outcome.missedFaults.length > 0 && { missedFaults: outcome.missedFaults }),
     ...(vacuousChecks.length > 0 && { vacuousChecks }),
+    ...(remarks.length > 0 && { remarks }),
     ...(notes.length > 0 && { notes }),
     servers: Object.fromEntries(serversOf(world).map((server) => [server.id, jsonServer(server)])),
     operations: toArray(world.operations),
@@ -90,8 +93,8 @@ export function withoutEffectLines({ linesWithoutEffect: lines }: HeadlessResult
 }
 
 /**
- * Explains the lines without effect, the faults that missed and the vacuous checks. `triesAdvice` allows further runs to
- * find advice.
+ * Explains the lines without effect or with a remark, the faults that missed and the vacuous checks. `triesAdvice`
+ * allows further runs to find advice.
  */
 export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): string[] {
   const { scenario, data, idleRepairs, refusals, nextCommands, missedFaults, vacuousChecks } = outcome;
@@ -110,7 +113,8 @@ export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): str
     const what = fateText(hit) || `The message is dropped at ${secondsText(hit.at)} s.`;
     return warningLine(line, sentences(what, missAdviceText(miss, hit, adviser.byLine.get(line))));
   });
-  return [...idle, ...faults, ...vacuousChecks.map((check) => warningLine(check.line, vacuityText(check)))];
+  const remarks = outcome.remarks.map(({ line, remark }) => warningLine(line, remarkText(remark)));
+  return [...idle, ...remarks, ...faults, ...vacuousChecks.map((check) => warningLine(check.line, vacuityText(check)))];
 }
 
 export const warningLine = (line: number, text: string): string => `  warning: line ${line}: ${text}`;

@@ -9,6 +9,7 @@ import {
 } from '../../engine/world/selectorResolver.ts';
 import type { NodeId } from '../../model/base/ids.ts';
 import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
+import { type CommandSelections, commandSelections } from '../../model/scenario/commandTargets.ts';
 
 /** The visible state of a cluster at one moment. Processes have their scenario ids. */
 export interface ClusterView {
@@ -69,33 +70,18 @@ function viewOf(cluster: ClusterView, clients: readonly NodeId[]): SelectorView<
 export const selectInCluster = (cluster: ClusterView, selector: Selector): NodeId[] =>
   selectIds(viewOf(cluster, cluster.clients), selector);
 
-/** Returns a command's selections, and a function that rebuilds the command with other selections. */
-export function selectionsOfCommand(command: Command): {
-  readonly all: readonly SelectorList[];
-  readonly put: (all: SelectorList[]) => Command;
-} {
-  if (command.type === 'partition') return { all: command.sides, put: (sides) => ({ ...command, sides }) };
+/** Like `commandSelections`, but also with the client of a request, and the servers that it may ask. */
+export function selectionsOfCommand(command: Command): CommandSelections {
   if (command.type === 'call') {
     const { clerk, via } = command;
-    const put = ([clerks, servers]: SelectorList[]) => ({
+    const put = ([clerks, servers]: readonly SelectorList[]) => ({
       ...command,
       clerk: clerks?.[0] ?? clerk,
       via: servers?.[0] ?? null,
     });
     return { all: [[clerk], via ? [via] : [{ kind: 'leader' }, { kind: 'up' }, { kind: 'servers' }]], put };
   }
-  if ('from' in command)
-    return { all: [command.from, command.to], put: ([from = [], to = []]) => ({ ...command, from, to }) };
-  if ('message' in command && typeof command.message !== 'string') {
-    const { message } = command;
-    return {
-      all: [message.from, message.to],
-      put: ([from = [], to = []]) => ({ ...command, message: { ...message, from, to } }),
-    };
-  }
-  if ('nodes' in command && command.nodes)
-    return { all: [command.nodes], put: ([nodes = []]) => ({ ...command, nodes }) };
-  return { all: [], put: () => command };
+  return commandSelections(command);
 }
 
 /** Resolves the two ends of a link or a request. `rest` means the servers that the command doesn't name otherwise. */

@@ -46,6 +46,13 @@ interface CommandEffects {
 export const isNextCommand = (command: Command): command is MessageCommand =>
   'message' in command && typeof command.message !== 'string';
 
+/** Returns the origin of a command in the step after `before`. `done` is the number of user commands up to that world. */
+export function findOrigin({ script }: Scenario, line: number, before: World, done: number): CommandOrigin | undefined {
+  if (line === USER_LINE) return done;
+  // The writer of a `logs` line hasn't written the commands that lead to it.
+  return line > 0 && !isInHistory(before.director, script) ? nextStatement(before.director, script) : undefined;
+}
+
 /** A command with the world after it. `idleScope` is null unless it's a repair that changed nothing. */
 interface PerformedCommand {
   readonly origin: CommandOrigin;
@@ -78,12 +85,6 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
   let unjudged: PerformedCommand[] = [];
   const judged: IdleRepair[] = [];
   const keyOf = ({ step, n }: EventRef): string => `${step}.${n}`;
-
-  function originOf(line: number, { director }: World, done: number): CommandOrigin | undefined {
-    if (line === USER_LINE) return done;
-    // The writer of a `logs` line hasn't written the commands that lead to it.
-    return line > 0 && !isInHistory(director, scenario.script) ? nextStatement(director, scenario.script) : undefined;
-  }
 
   function onCommand(
     event: EventOf<'CommandPerformed' | 'CommandIgnored'>,
@@ -123,7 +124,7 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
       fates.onTime(before, after.now);
       for (const event of events) {
         if (event.type === 'CommandPerformed' || event.type === 'CommandIgnored') {
-          const origin = originOf(event.line, before, done);
+          const origin = findOrigin(scenario, event.line, before, done);
           if (origin !== undefined) onCommand(event, origin, before, after);
         } else if (hits.size > 0 && 'envelope' in event) {
           if (waiting.size > 0) onMessage(event);

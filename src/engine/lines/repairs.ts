@@ -4,6 +4,7 @@ import type { LinkId, NodeId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
 import type { World } from '../../model/world.ts';
+import { named } from '../world/settledCommand.ts';
 import type { Faults } from './faults.ts';
 
 type Repair = Pick<EventOf<'CommandPerformed'>, 'command' | 'nodes'>;
@@ -22,8 +23,6 @@ export const isRepair = ({ type }: Repair['command']): boolean =>
 
 export const repairsNothing = ({ command }: Repair, before: World, after: World): boolean =>
   isRepair(command) && faultCount(before) === faultCount(after);
-
-const named = (ids: readonly NodeId[]): SelectorList => ids.map((id) => ({ kind: 'id', id }));
 
 const ALL: SelectorList = [{ kind: 'all' }];
 

@@ -9,10 +9,11 @@ import { actingLeaders } from '../../model/raft/group.ts';
 import type { CommandType, Selector } from '../../model/scenario/command.ts';
 import { NEMESIS_LINE, USER_LINE } from '../../model/scenario/scriptEvent.ts';
 import type { Action, Episode, OutcomeKind, RequestProgress, Story } from '../../model/story.ts';
-import { clerksOf, hasActiveWorkload, isCut, nodeOf, serversOf, type World } from '../../model/world.ts';
+import { clerksOf, hasActiveWorkload, nodeOf, type World } from '../../model/world.ts';
 import { settledCommand } from '../world/settledCommand.ts';
 import { findDueCandidates, mayHinder, recordFault } from './faults.ts';
 import { holdAtAction } from './heldRequests.ts';
+import { findLinkFacts, findSmallerSide } from './linkFacts.ts';
 import { outcomeAt, refOf, type Step, withOutcomes } from './outcomes.ts';
 import { followRequest, MAX_REQUESTS, recordWaits } from './requests.ts';
 import { recordStanding } from './standing.ts';
@@ -132,12 +133,15 @@ function commandAction(event: EventOf<'CommandPerformed'>, step: Step): Action {
   const op = requestedOp(event, step);
   const nodes = affectedNodes(event, step);
   const target = nodes.length === 1 ? nodeOf(step.before, nodes[0] ?? '') : undefined;
+  const settled = settledCommand(command, step.before, at, isLeader);
+  const linkFacts = findLinkFacts(settled, event.nodes, step);
   return {
     ref: refOf(event),
     at,
     by: line === USER_LINE ? 'hand' : line < 0 ? 'nemesis' : 'script',
-    command: settledCommand(command, step.before, at, isLeader),
+    command: settled,
     nodes,
+    ...(linkFacts.length > 0 && { linkFacts }),
     isOnLeader: target?.kind === 'server' && actingLeaders(step.before, target.group).includes(target),
     op,
     isQueued: command.type === 'call' && !step.events.some(({ type }) => type === 'OperationCalled'),
@@ -149,7 +153,7 @@ function affectedNodes(
   { command, nodes, at }: EventOf<'CommandPerformed'>,
   { before, world }: Step,
 ): readonly NodeId[] {
-  if (command.type === 'partition') return smallerSide(world);
+  if (command.type === 'partition') return findSmallerSide(world);
   if (command.type !== 'workload' || command.load) return nodes;
   return nodes.filter((id) => clerksOf(before).some((clerk) => clerk.id === id && hasActiveWorkload(clerk, at)));
 }
@@ -168,15 +172,4 @@ function requestedOp({ command, nodes: [id] }: EventOf<'CommandPerformed'>, { wo
       ?.queue.at(-1)?.op ??
     null
   );
-}
-
-/** Returns the servers of the smaller side, and the clients that reach only them. Empty unless there are exactly two sides. */
-function smallerSide(world: World): NodeId[] {
-  const servers = serversOf(world).map(({ id }) => id);
-  const sideOf = (id: NodeId): NodeId[] => servers.filter((other) => other === id || !isCut(world, id, other));
-  const sides = new Map(servers.map((id) => [sideOf(id).join(), sideOf(id)]));
-  const [smaller = [], ...others] = [...sides.values()].sort((a, b) => a.length - b.length);
-  if (others.length !== 1) return [];
-  const clerks = clerksOf(world).map(({ id }) => id);
-  return [...smaller, ...clerks.filter((id) => sideOf(id).join() === smaller.join())];
 }

@@ -1,10 +1,9 @@
 // Collects milestones while a run is simulated. A milestone is a notable event that users can jump to.
 
-import type { NodeId, Process, StepIndex } from '../../model/base/ids.ts';
-import type { Event } from '../../model/event.ts';
+import type { Process, StepIndex } from '../../model/base/ids.ts';
+import type { Event, EventOf } from '../../model/event.ts';
 import { CONTROLLER_GROUP } from '../../model/kv/shard.ts';
 import { leadersOf } from '../../model/raft/group.ts';
-import type { Command } from '../../model/scenario/command.ts';
 import { singleTarget } from '../../model/scenario/commandTargets.ts';
 import { groupOfProcess } from '../../model/scenario/processes.ts';
 import type { Milestone, MilestoneKind } from '../../model/timeline.ts';
@@ -145,7 +144,7 @@ function describe(event: Event, processes: readonly Process[]): Described | null
     case 'OperationReturned':
       return { kind: 'return', node: event.operation.clerk };
     case 'CommandPerformed':
-      return describeCommand(event.command, event.nodes);
+      return describeCommand(event);
     case 'SnapshotTaken':
     case 'SnapshotInstalled':
       return { kind: 'snapshot', node: event.node, event };
@@ -175,7 +174,7 @@ function describe(event: Event, processes: readonly Process[]): Described | null
 }
 
 /** Returns a command's milestone, or null if the command's effect (such as a crash) already has one. */
-function describeCommand(command: Command, nodes: readonly NodeId[]): Described | null {
+function describeCommand({ command, nodes, caveat }: EventOf<'CommandPerformed'>): Described | null {
   switch (command.type) {
     case 'crash':
     case 'restart':
@@ -187,6 +186,6 @@ function describeCommand(command: Command, nodes: readonly NodeId[]): Described 
     case 'workload':
       return { kind: 'call', command };
     default:
-      return { kind: 'fault', node: singleTarget(command, nodes), command };
+      return { kind: 'fault', node: singleTarget(command, nodes), command, ...(caveat && { caveat }) };
   }
 }

@@ -101,8 +101,16 @@ function listLines(
     const next = advanceRun(place, userCommands, CHECKED_STEPPER);
     const isRandomFault = next.world.nemesis !== world.nemesis;
     if (next.done > place.done || isRandomFault || (!isKept && isScriptsTurn(world, at))) {
-      for (const command of commandsIn(next.events))
-        lines.push({ ...timeAt(at), kind: 'command', command: settledCommand(command, world, at) });
+      for (const command of commandsIn(next.events)) {
+        // In a script, `restart leader` gets a remark while another server is down. A key's move shouldn't.
+        const settled = settledCommand(
+          command,
+          world,
+          at,
+          ({ kind }) => command.type === 'restart' && kind === 'leader',
+        );
+        lines.push({ ...timeAt(at), kind: 'command', command: settled });
+      }
       for (const event of next.events) if (event.type === 'NoteShown') mark(at, { kind: 'note', text: event.text });
     } else own = { tick: at, after: timeAt(at).after + 1 };
     if (hasChanged(world, next.world)) changedAt = at;

@@ -30,6 +30,7 @@ import type { LinesReply } from '../../wire/protocol.ts';
 import { breachIn, runningLine } from '../lines/breaches.ts';
 import { isNextCommand, type NextCommand } from '../lines/commandEffects.ts';
 import { watchLateMessages } from '../lines/lateMessages.ts';
+import { watchLineRemarks } from '../lines/lineRemarks.ts';
 import { linesWithoutEffect } from '../lines/linesWithoutEffect.ts';
 import { sendingKey } from '../lines/messageFates.ts';
 import { missedFaults } from '../lines/missedFaults.ts';
@@ -59,6 +60,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   ]);
   const lateMessages = watchLateMessages();
   const vacuity = watchVacuousChecks();
+  const remarks = watchLineRemarks(scenario);
   const breaches = new Map<number, LineBreach>();
   /** The visits of `next` commands and repairs, by their steps. Only the end of the run tells what they did. */
   const openVisits = new Map<StepIndex, { readonly visit: LineVisit; readonly statement: Statement | undefined }>();
@@ -81,6 +83,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       if (text && captions.length < MAX_VISITS) captions.push({ step: world.step, tick: world.now, text });
       lateMessages.onStep(events, world);
       vacuity.onStep(events, before.world, world);
+      remarks.onStep(events, before.world, world, done);
       before = { world, done };
     },
     onAnnotation: ({ line, tick, action }, world, failure) => {
@@ -207,13 +210,16 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
     const misses = new Map(missedFaults(scenario, result).map(({ line, miss }) => [line, miss]));
     const withoutEffect = new Set(linesWithoutEffect(scenario, result.commandsWithoutEffect));
     const vacuousByLine = new Map(vacuity.results(result).map((check) => [check.line, check]));
+    const remarkByLine = new Map(remarks.results().map(({ line, remark }) => [line, remark]));
     const results = log.results();
     const lines = results.lines.map((one) => {
       const late = lateMessages.byLine.get(one.line);
       const [hits, miss, breach] = [hitsByLine.get(one.line), misses.get(one.line), breaches.get(one.line)];
       const arrivalAdvice = arrivalAdviser?.byLine.get(one.line);
       const vacuous = vacuousByLine.get(one.line);
+      const remark = remarkByLine.get(one.line);
       const effects = {
+        ...(remark && { remark }),
         ...(vacuous && { vacuous }),
         ...(hits && { hits }),
         ...(miss && { miss }),

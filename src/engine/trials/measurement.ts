@@ -78,6 +78,7 @@ export function runMeasured(
     linesWithoutEffect: linesWithoutEffect(scenario, trial.commandsWithoutEffect),
     ...(missed.length > 0 && { missedFaults: missed }),
     ...(trial.vacuousChecks.length > 0 && { vacuousLines: trial.vacuousChecks.map(({ line }) => line) }),
+    ...(trial.remarks.length > 0 && { remarkedLines: trial.remarks.map(({ line }) => line) }),
   };
   return { dot, trial };
 }

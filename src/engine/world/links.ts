@@ -3,8 +3,9 @@
 import type { CopyOf } from '../../model/base/copyOf.ts';
 import type { LinkId, NodeId } from '../../model/base/ids.ts';
 import { linkId } from '../../model/base/ids.ts';
+import type { PartitionCaveat } from '../../model/network/linkFacts.ts';
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
-import type { Command, LinkRule } from '../../model/scenario/command.ts';
+import type { Command, LinkRule, SelectorList } from '../../model/scenario/command.ts';
 import type { WorldDraft } from './draft.ts';
 import { resolvePartitionSides, resolveSelection, type SelectorScope } from './selectors.ts';
 
@@ -52,7 +53,7 @@ export function performLinkCommand(draft: WorldDraft, command: LinkCommand, scop
 }
 
 /** Returns all ordered pairs of different processes from two sets, in both directions if `both`. */
-function directions(from: readonly NodeId[], to: readonly NodeId[], both: boolean): [NodeId, NodeId][] {
+export function directions(from: readonly NodeId[], to: readonly NodeId[], both: boolean): [NodeId, NodeId][] {
   const pairs: [NodeId, NodeId][] = [];
   for (const a of from) {
     for (const b of to) {
@@ -136,4 +137,13 @@ export function applyPartition(
   }
   draft.world.links = links;
   return { nodes: sides.flat() };
+}
+
+/** Returns null if a partition has several sides, and every process but the clients is on one of them. */
+export function findPartitionCaveat(scope: SelectorScope, written: readonly SelectorList[]): PartitionCaveat | null {
+  const sides = resolvePartitionSides(scope, written).filter((side) => side.length > 0);
+  const placed = sides.flat();
+  const nodes = scope.nodes.filter(({ id, kind }) => kind !== 'clerk' && !placed.includes(id)).map(({ id }) => id);
+  if (sides.length + nodes.length < 2) return { kind: 'no-cut' };
+  return nodes.length > 0 ? { kind: 'no-side', nodes } : null;
 }

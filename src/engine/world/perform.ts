@@ -45,7 +45,7 @@ import { applyDiskCommand } from '../sim/disk.ts';
 import { beginDraft, closeDraft, postEnvelope, type Transition, type WorldDraft } from './draft.ts';
 import { failCallsIfStopped, failCallsToCrashed, failUnanswerableCalls, releaseCallFailures } from './labrpcCalls.ts';
 import { changeMembership, performTransfer } from './leaderCommands.ts';
-import { type CommandOutcome, performLinkCommand } from './links.ts';
+import { type CommandOutcome, findPartitionCaveat, performLinkCommand } from './links.ts';
 import { applyPendingMessageCommands, performMessageCommand } from './messages.ts';
 import { performForcedRecovery } from './recover.ts';
 import { stopRemovedServers } from './removals.ts';
@@ -84,7 +84,8 @@ export function performInDraft(draft: WorldDraft, command: Command, line: number
   const nodes: NodeId[] = [];
   const at = draft.events.length;
   const recorded = 'nodes' in command ? command : resolveVariables(command, scope.names); // the event lists the resolved `nodes` separately
-  recordCause(draft, { type: 'CommandPerformed', command: recorded, nodes, line });
+  const caveat = command.type === 'partition' && findPartitionCaveat(scope, command.sides);
+  recordCause(draft, { type: 'CommandPerformed', command: recorded, nodes, line, ...(caveat && { caveat }) });
   const outcome = carryOut(draft, command, scope);
   if ('ignored' in outcome) {
     draft.events.splice(at, draft.events.length - at);

@@ -11,14 +11,14 @@ import type { World } from '../../model/world.ts';
 import { selectorScopeOf } from './measure.ts';
 import { resolvePartitionSides, resolveSelection } from './selectors.ts';
 
-function dependsOnPlace(selector: Selector): boolean {
+export function dependsOnPlace(selector: Selector): boolean {
   if (['any', 'majority', 'minority', 'name'].includes(selector.kind)) return true;
   return (
     'of' in selector && (('index' in selector && typeof selector.index === 'string') || dependsOnPlace(selector.of))
   );
 }
 
-const named = (ids: readonly NodeId[]): SelectorList => ids.map((id) => ({ kind: 'id', id }));
+export const named = (ids: readonly NodeId[]): SelectorList => ids.map((id) => ({ kind: 'id', id }));
 
 /**
  * Returns a command that does what `command` does as the next step after `before`, at time `now`. `alsoNames` chooses further
@@ -50,7 +50,9 @@ export function settledCommand(
     if (!command.sides.flat().some(isNamed)) return command;
     // A side that matches nobody changes nothing, and the language can't write it.
     const sides = resolvePartitionSides(scope, command.sides).filter((side) => side.length > 0);
-    return { ...command, sides: [...sides.map(named), ...(sides.length < 2 ? [[{ kind: 'rest' } as const]] : [])] };
+    // Without any side, every server is alone. A side of one server has the same effect.
+    const anyServer = resolveSelection(scope, [{ kind: 'rest' }]).slice(0, 1);
+    return { ...command, sides: (sides.length > 0 ? sides : [anyServer]).map(named) };
   }
   if (command.type === 'replace')
     return { ...command, nodes: list(command.nodes), by: list(command.by, command.nodes) };

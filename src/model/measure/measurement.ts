@@ -56,6 +56,8 @@ export interface Dot {
   readonly missedFaults?: readonly MissedFault[];
   /** The lines with a vacuous check. Absent if there is none. */
   readonly vacuousLines?: readonly number[];
+  /** The lines with a remark. Absent if there is none. */
+  readonly remarkedLines?: readonly number[];
 }
 
 /** One term of a dot's run. `at` is when its first candidate appeared. */

@@ -1,7 +1,7 @@
-// Replaces a command's selectors, such as `leader` or `$old`, with the ids of the processes that they selected.
+// Reads and replaces a command's selectors, such as `leader` or `$old`.
 
 import type { NodeId } from '../base/ids.ts';
-import type { Command, Selector } from './command.ts';
+import type { Command, Selector, SelectorList } from './command.ts';
 
 /** Returns the single process that a command targeted; null if there are several or none. `nodes` are the affected processes. */
 export function singleTarget({ type }: Command, nodes: readonly NodeId[]): NodeId | null {
@@ -35,3 +35,49 @@ export function withTargets(command: Command, ids: readonly NodeId[]): Command {
   if (command.type === 'transfer' && first) return { ...command, to: first };
   return 'nodes' in command && command.nodes ? ({ ...command, nodes } as Command) : command;
 }
+
+/** Whether a selection can never have more than one process. A variable counts as one. */
+export function isOneProcess([only, other]: SelectorList): boolean {
+  if (!only || other) return false;
+  if (only.kind === 'any') return only.count === 1;
+  return 'of' in only ? isOneProcess([only.of]) : ['id', 'name', 'leader', 'coordinator', 'store'].includes(only.kind);
+}
+
+export const hasRest = (selection: SelectorList): boolean => selection.some(({ kind }) => kind === 'rest');
+
+export type LinkEnds = Pick<Extract<Command, { readonly type: 'link' }>, 'from' | 'to'>;
+
+/**
+ * Whether one end of a `cut`, `mend` or `link` is `rest`, and the other has several processes. There, `rest` includes
+ * the named servers, so the command also acts on the links among them.
+ */
+export function hasInnerLinks({ from, to }: LinkEnds): boolean {
+  const named = hasRest(from) ? to : from;
+  return hasRest(from) !== hasRest(to) && !isOneProcess(named) && named.some(({ kind }) => kind !== 'clerks');
+}
+
+/** A command's selections, and a function that rebuilds the command with others. */
+export interface CommandSelections {
+  readonly all: readonly SelectorList[];
+  readonly put: (all: readonly SelectorList[]) => Command;
+}
+
+export function commandSelections(command: Command): CommandSelections {
+  if (command.type === 'partition') return { all: command.sides, put: (sides) => ({ ...command, sides }) };
+  if ('from' in command)
+    return { all: [command.from, command.to], put: ([from = [], to = []]) => ({ ...command, from, to }) };
+  if ('message' in command && typeof command.message !== 'string') {
+    const { message } = command;
+    return {
+      all: [message.from, message.to],
+      put: ([from = [], to = []]) => ({ ...command, message: { ...message, from, to } }),
+    };
+  }
+  if ('nodes' in command && command.nodes)
+    return { all: [command.nodes], put: ([nodes = []]) => ({ ...command, nodes }) };
+  return { all: [], put: () => command };
+}
+
+/** Whether a partition's last side is a word that people write for the remaining servers. */
+export const standsForRest = ([only, other]: SelectorList): boolean =>
+  !other && (only?.kind === 'followers' || only?.kind === 'majority' || only?.kind === 'minority');

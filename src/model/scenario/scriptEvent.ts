@@ -1,6 +1,7 @@
 // The events of commands and script statements.
 
 import type { NodeId } from '../base/ids.ts';
+import type { PartitionCaveat } from '../network/linkFacts.ts';
 import type { CommandRefusal } from '../problems/commandRefusal.ts';
 import type { ScriptProblem } from '../problems/scriptProblem.ts';
 import type { ServerRuleFailure } from '../raft/userRule.ts';
@@ -11,6 +12,7 @@ export type ScriptEventBody =
       readonly type: 'CommandPerformed';
       readonly command: Command /** The processes that the selectors matched. */;
       readonly nodes: readonly NodeId[];
+      readonly caveat?: PartitionCaveat;
       /** The scenario's line number, or `USER_LINE`, `NEMESIS_LINE` or `TEST_COMMAND_LINE`. */
       readonly line: number;
     }

@@ -7,7 +7,7 @@ import { type Entry, isLogOlder } from '../../model/raft/raft.ts';
 import { t } from '../../translations/translate.ts';
 import { mistakeLabel } from '../../wording/events/mistakeLabel.ts';
 import { describeEvent } from '../../wording/events/sentence.ts';
-import { commandEventText } from '../../wording/scenario/commandText.ts';
+import { commandEventText, withCaveat } from '../../wording/scenario/commandText.ts';
 import { durationText } from '../../wording/text/amounts.ts';
 import { messageText } from '../../wording/text/message.ts';
 import { truncate, truncatedOpText } from '../../wording/text/op.ts';
@@ -214,7 +214,7 @@ const sentenceLabel = (event: Event): MarkLabel => ({
 });
 
 function carrierLabel(event: Event): MarkLabel | null {
-  if (event.type === 'CommandPerformed') return { verb: commandEventText(event.command) };
+  if (event.type === 'CommandPerformed') return { verb: withCaveat(commandEventText(event.command), event.caveat) };
   if (event.type !== 'MessageSent' && event.type !== 'MessageDelivered') return null;
   const { to, message } = event.envelope;
   const { short } = messageText(message);

@@ -21,6 +21,7 @@ import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
 import { missText } from '../../wording/scenario/fateText.ts';
 import { noEffectText } from '../../wording/scenario/noEffectText.ts';
+import { remarkedLineText, remarkText } from '../../wording/scenario/remarkText.ts';
 import { vacuityText, vacuousLineText } from '../../wording/scenario/vacuityText.ts';
 import { waitedText } from '../../wording/story/obstacleText.ts';
 import { andList, count, plural, secondsText, sentences } from '../../wording/text/richText.ts';
@@ -79,7 +80,7 @@ const MAX_NAMES = 4;
 export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: number | null = null): LineMark[] {
   const { lines, visits } = check.run;
   const written = check.text.split('\n');
-  const mark = ({ line, visit: telling, rounds: counted, hits, miss, vacuous }: LineResult): LineMark => {
+  const mark = ({ line, visit: telling, rounds: counted, hits, miss, vacuous, remark }: LineResult): LineMark => {
     if (!telling) return { line, tone: 'plain', text: t`not reached`, isPending: true };
     if (line === waiting) return { line, tone: 'plain', text: t`waiting here`, isPending: true };
     const isShown = shown?.line === line && visits.includes(shown);
@@ -87,7 +88,7 @@ export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: numb
     const at = hits && !isShown && outcome.kind === 'done' ? fateMoment(hits).at : doneAt;
     const isAlways = 'problem' in telling.outcome && telling.outcome.problem.code === 'always';
     const rounds = isAlways ? '' : isShown ? (round ? `${round.nth}/${round.all}` : '') : roundsText(counted);
-    const isWarned = (miss && outcome.kind === 'done') || (vacuous && outcome.kind === 'passed');
+    const isWarned = ((miss || remark) && outcome.kind === 'done') || (vacuous && outcome.kind === 'passed');
     const tone = isWarned ? 'warning' : TONES[outcome.kind];
     const what = !isShown && counted?.isVaried ? '' : outcomeText(outcome, written[line - 1] ?? '');
     const parts = [TONE_SIGNS[tone], what, rounds, secondsText(at)];
@@ -126,7 +127,7 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   if (check.kind !== 'ran') return [];
   const firstSilenced = check.run.lines.find(({ visit }) => visit?.outcome.kind === 'silenced')?.line;
   return check.run.lines.flatMap((result): LineNote[] => {
-    const { line, visit, late, hits, miss, breach, vacuous } = result;
+    const { line, visit, late, hits, miss, breach, vacuous, remark } = result;
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
     // The text of the hits counts the tries that found no message.
@@ -134,12 +135,14 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
     const reason = visit && !isCounted && reasonText(check, visit);
     const text = sentences(
       reason,
+      remark && remarkText(remark),
       vacuous && vacuityText(vacuous),
       hitsText(result),
       late && lateText(late),
       breach && breachText(breach),
     );
-    const tone = visit && reason ? TONES[visit.outcome.kind] : miss || vacuous || isCounted ? 'warning' : 'plain';
+    const isWarned = miss || vacuous || remark || isCounted;
+    const tone = visit && reason ? TONES[visit.outcome.kind] : isWarned ? 'warning' : 'plain';
     // A guarantee that the script expects to break is no failure.
     const isFault = breach !== undefined && breach.at === check.run.trial.fault?.at;
     return text === '' ? [] : [{ line, tone: isFault ? 'failed' : tone, text }];
@@ -230,18 +233,20 @@ export function verdictOf(check: ScriptCheck | null): Verdict {
   }
 }
 
-/** A pass proves little if a fault has missed or a check is vacuous. The verdict then warns, and leads to that line. */
+/** A pass proves little if a line hasn't done what was meant. The verdict then warns, and leads to that line. */
 function withWarnings(verdict: Verdict, { lines }: LinesReply): Verdict {
-  const first = lines.find(({ hadNoEffect, miss, vacuous }) => hadNoEffect || miss || vacuous);
+  const first = lines.find(({ hadNoEffect, miss, vacuous, remark }) => hadNoEffect || miss || vacuous || remark);
   if (!first) return verdict;
   const total = lines.filter(({ hadNoEffect }) => hadNoEffect).length;
   const idle = total > 0 ? [plural(total, t`1 line had no effect`, t`${total} lines had no effect`)] : [];
-  // The verdict has room for one such remark. The other lines have their notes.
-  const remarks = lines
-    .filter(({ miss, vacuous }) => miss || vacuous)
+  // The verdict has room for one other warning. The other lines have their notes.
+  const others = lines
+    .filter(({ miss, vacuous, remark }) => miss || vacuous || remark)
     .slice(0, 1)
-    .map(({ line, miss }) => (miss ? missText(miss, line) : vacuousLineText(line)));
-  const text = [verdict.text, ...idle, ...remarks].join(' · ');
+    .map(({ line, miss, remark }) =>
+      miss ? missText(miss, line) : remark ? remarkedLineText(line) : vacuousLineText(line),
+    );
+  const text = [verdict.text, ...idle, ...others].join(' · ');
   return verdict.tone === 'failed' ? { ...verdict, text } : { tone: 'warning', line: first.line, text };
 }
 

@@ -201,7 +201,8 @@ it('no preset, lesson, measurement or answer gets a warning', LONG, async () => 
     ...QUESTIONS.filter(({ clip }) => clip).map(({ id, clip }) => [id, scenarioOfClip(clip!, BUG_TEXTS)] as const),
   ];
   for (const [id, scenario] of scenarios) {
-    const { vacuousChecks } = runHeadless(scenario, { until: null, data: await loadJobBook(scenario.setup) });
+    const { vacuousChecks, remarks } = runHeadless(scenario, { until: null, data: await loadJobBook(scenario.setup) });
+    expect.soft(remarks, id).toEqual([]);
     expect.soft(vacuousChecks.map(vacuityText), id).toEqual([]);
   }
 });

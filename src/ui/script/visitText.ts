@@ -2,6 +2,7 @@
 
 import { t } from '../../translations/translate.ts';
 import type { LineVisit } from '../../wire/lines.ts';
+import { remarkText } from '../../wording/scenario/remarkText.ts';
 import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { joinWithCommas, secondsText, sentences, withFullStop } from '../../wording/text/richText.ts';
 import type { FinishedCheck } from './checker.ts';
@@ -11,7 +12,7 @@ import { lateText, reasonText } from './marks.ts';
 export function visitText(check: FinishedCheck, visit: LineVisit): string {
   const { line, round } = visit;
   const result = check.run.lines.find((one) => one.line === line);
-  const { late, breach, vacuous } = result ?? {};
+  const { late, breach, vacuous, remark } = result ?? {};
   const written = check.text.split('\n')[line - 1]?.trim() ?? '';
   return sentences(
     withFullStop(joinWithCommas(t`Line ${line}`, written)),
@@ -19,6 +20,7 @@ export function visitText(check: FinishedCheck, visit: LineVisit): string {
     resultText(visit),
     valueText(visit, written),
     reasonText(check, visit),
+    remark && (round?.nth ?? 1) === 1 && remarkText(remark),
     result && (round?.nth ?? 1) === 1 && hitsText(result),
     vacuous && round?.nth === round?.all && vacuityText(vacuous),
     late && lateText(late),

@@ -13,7 +13,7 @@ import { ruleFaultText } from '../problems/ruleFault.ts';
 import { scriptProblemText } from '../problems/scriptProblem.ts';
 import { invariantById, invariantName } from '../rules/invariants.ts';
 import { decisionSentence, RULE_REASONS } from '../rules/ruleReasons.ts';
-import { commandText, idsNamedInCommand } from '../scenario/commandText.ts';
+import { commandText, idsNamedInCommand, withCaveat } from '../scenario/commandText.ts';
 import {
   type EventSentence,
   factSentence,
@@ -234,7 +234,7 @@ function issuerText(line: number): string {
   return line === USER_LINE ? t`By hand` : t`Line ${line} of the scenario`;
 }
 
-function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): EventSentence {
+function performed({ command, nodes: ids, line, caveat }: EventOf<'CommandPerformed'>): EventSentence {
   const next = command.type === 'transfer' ? singleTarget(command, ids) : null;
   // A script variable (`let old = leader`) means nothing to the reader, so the server's id replaces it.
   const isNamed =
@@ -251,7 +251,7 @@ function performed({ command, nodes: ids, line }: EventOf<'CommandPerformed'>): 
     return factSentence(write`${issuerText(line)}: ${commandText(resolved)}. This involves ${nodeLinks(ids)}.`);
   return factSentence(
     unnamed.length === 0
-      ? write`${issuerText(line)}: ${commandText(resolved)}.`
+      ? write`${issuerText(line)}: ${withCaveat(commandText(resolved), caveat)}.`
       : write`${issuerText(line)}: ${commandText(resolved)} (${nodeLinks(unnamed)}).`,
   );
 }

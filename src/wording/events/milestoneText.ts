@@ -8,13 +8,13 @@ import { t } from '../../translations/translate.ts';
 import { recordedFindingTitle } from '../problems/recordedFinding.ts';
 import { scriptProblemText } from '../problems/scriptProblem.ts';
 import { invariantName } from '../rules/invariants.ts';
-import { commandEventText } from '../scenario/commandText.ts';
+import { commandEventText, withCaveat } from '../scenario/commandText.ts';
 import { opText } from '../text/op.ts';
 import { sentences } from '../text/richText.ts';
 import { correctDecisionText } from './wrongDecision.ts';
 
-export function milestoneText({ kind, node, term, text, command, event }: Milestone): string {
-  if (command) return commandEventText(command, node);
+export function milestoneText({ kind, node, term, text, command, caveat, event }: Milestone): string {
+  if (command) return withCaveat(commandEventText(command, node), caveat);
   if (kind === 'wrong' && event) return sentences(t`${node ?? ''} decides wrongly.`, correctDecisionText(event));
   if (event) return eventText(event);
   const who = node ?? '';

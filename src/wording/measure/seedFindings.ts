@@ -4,10 +4,14 @@ import type { Dot, Miss, RunFault } from '../../model/measure/measurement.ts';
 import { t } from '../../translations/translate.ts';
 import { invariantName } from '../rules/invariants.ts';
 import { missText } from '../scenario/fateText.ts';
+import { remarkedLineText } from '../scenario/remarkText.ts';
 import { vacuousLineText } from '../scenario/vacuityText.ts';
 import { plural } from '../text/richText.ts';
 
-export type SeedRun = Pick<Dot, 'seed' | 'faults' | 'linesWithoutEffect' | 'missedFaults' | 'vacuousLines'>;
+export type SeedRun = Pick<
+  Dot,
+  'seed' | 'faults' | 'linesWithoutEffect' | 'missedFaults' | 'vacuousLines' | 'remarkedLines'
+>;
 
 /** What several runs have in common. */
 export interface SeedFinding {
@@ -28,8 +32,9 @@ export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number):
   const idle = new Map<number, Tally>();
   const missed = new Map<`${number} ${Miss}`, Tally>();
   const vacuous = new Map<number, Tally>();
+  const remarked = new Map<number, Tally>();
   for (const run of runs.toSorted((a, b) => a.seed - b.seed)) {
-    const { seed, faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [] } = run;
+    const { seed, faults = [], linesWithoutEffect, missedFaults = [], vacuousLines = [], remarkedLines = [] } = run;
     for (const fault of faults) {
       if ('invariant' in fault) add(broken, fault.invariant, seed, fault.moment);
       else add(failed, lineNow(fault.line), seed, fault.moment ?? lineNow(fault.line));
@@ -37,6 +42,7 @@ export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number):
     for (const line of linesWithoutEffect.map((one) => lineNow(one))) add(idle, line, seed, line);
     for (const { line, miss } of missedFaults) add(missed, `${lineNow(line)} ${miss}`, seed, lineNow(line));
     for (const line of vacuousLines) add(vacuous, lineNow(line), seed, lineNow(line));
+    for (const line of remarkedLines) add(remarked, lineNow(line), seed, lineNow(line));
   }
   const byLine = (tallies: Map<number, Tally>): [number, Tally][] => [...tallies].sort(([a], [b]) => a - b);
   const first = firstBroken(runs);
@@ -49,6 +55,7 @@ export function seedFindings(runs: readonly SeedRun[], lineNow = (line: number):
     ...byLine(failed).map(([line, tally]) => finding(tally, failedText(tally.seeds.size, line))),
     ...guarantees(false),
     ...byLine(idle).map(([line, tally]) => finding(tally, idleText(tally.seeds.size, line))),
+    ...byLine(remarked).map(([line, tally]) => finding(tally, missedText(tally.seeds.size, remarkedLineText(line)))),
     ...[...missed].map(([key, tally]) => {
       const [line, miss] = key.split(' ');
       return finding(tally, missedText(tally.seeds.size, missText(miss as Miss, Number(line))));

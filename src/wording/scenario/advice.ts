@@ -1,10 +1,13 @@
 // What the editor and the CLI say about the errors of a whole text. Here the parser can try out each suggestion.
+
 import { type Correction, correctionOf, withWorkingSuggestions } from '../../scenario/correction.ts';
 import type { ScenarioError } from '../../scenario/errors.ts';
+import type { Ambiguity } from '../../scenario/readings/proposal.ts';
 import { t } from '../../translations/translate.ts';
 import { sentences } from '../text/richText.ts';
+import { ambiguityText } from './ambiguityText.ts';
 import { syntaxErrorHint, syntaxErrorText } from './errors.ts';
-import { missingMessagePhrase, missingPhraseHint } from './missingPhrases.ts';
+import { missingMessagePhrase, missingPhraseHint, misusedWordText } from './missingPhrases.ts';
 
 export interface Advice {
   readonly error: ScenarioError;
@@ -19,19 +22,36 @@ const CHARACTERS_TO_CORRECT = 50_000;
 export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice[] {
   const lines = text.split('\n');
   return errors.map((found, i) => {
-    const correction = i * text.length < CHARACTERS_TO_CORRECT ? correctionOf(text, found) : null;
+    const result = i * text.length < CHARACTERS_TO_CORRECT ? correctionOf(text, found) : null;
+    const correction = result && 'label' in result ? result : null;
     const error = withWorkingSuggestions(text, found, correction);
-    return { error, correction, message: messageOf(error, correction, lines[error.line - 1] ?? '') };
+    const message =
+      result && 'code' in result
+        ? choicesMessage(error, result)
+        : messageOf(error, correction, lines[error.line - 1] ?? '');
+    return { error, correction, message };
   });
+}
+
+function choicesMessage(error: ScenarioError, ambiguity: Ambiguity): string {
+  // The parser's own message for a singular would name other choices.
+  const problem = error.code === 'singular' ? t`Which ${error.word}?` : syntaxErrorText(error);
+  return sentences(problem, ambiguityText(ambiguity));
 }
 
 function messageOf(error: ScenarioError, correction: Correction | null, line: string): string {
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
+  // The parser's own message would advise the `any` that the correction has left out.
+  if (error.code === 'singular' && correction && !error.command && !correction.label.includes(`any ${error.word}`))
+    return t`“${error.word}” isn’t needed here.`;
   if (correction) return syntaxErrorText(error);
+  const read = line.slice(0, error.column - 1);
+  const rest = line.slice(error.column - 1);
   return (
-    missingMessagePhrase(line.slice(0, error.column - 1), line.slice(error.column - 1)) ??
+    missingMessagePhrase(read, rest) ??
+    misusedWordText(rest) ??
     sentences(syntaxErrorText(error), missingPhraseHint(line) ?? syntaxErrorHint(error))
   );
 }

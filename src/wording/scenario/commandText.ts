@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../model/base/ids.ts';
 import { KV_OP_TYPES } from '../../model/kv/kv.ts';
+import type { PartitionCaveat } from '../../model/network/linkFacts.ts';
 import type {
   Command,
   DiskHealth,
@@ -11,12 +12,13 @@ import type {
   SelectorList,
   Workload,
 } from '../../model/scenario/command.ts';
-import { withTargets } from '../../model/scenario/commandTargets.ts';
+import { hasInnerLinks, withTargets } from '../../model/scenario/commandTargets.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
+import { subjectOf as namesOf } from '../story/subject.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { keyOrValueText, opText, truncate } from '../text/op.ts';
 import { andList, joinWithCommas, messageDirectionText, plural } from '../text/richText.ts';
-import { grammaticalNumber, pickedSelectionText, selectionText, selectorText } from './selectorText.ts';
+import { grammaticalNumber, linkEndTexts, pickedSelectionText, selectionText, selectorText } from './selectorText.ts';
 import { optionName, SETUP_OPTION_TEXTS } from './setupOptions.ts';
 
 /** The instruction has no full stop. Transcripts (line.ts) print it too, so its wording must stay stable. */
@@ -28,6 +30,14 @@ export const commandText = (command: Command): string => wordsOf(command)[0];
  */
 export const commandEventText = (command: Command, target: NodeId | null = null): string =>
   wordsOf(target === null ? command : withTargets(command, [target]))[1];
+
+/** Adds to the words of a partition what they don't say: who is on no side, or that nothing is cut. */
+export function withCaveat(words: string, caveat: PartitionCaveat | undefined): string {
+  if (!caveat) return words;
+  if (caveat.kind === 'no-cut') return t`${words}, which cuts nothing`;
+  const { who, size } = namesOf(caveat.nodes);
+  return plural(size, t`${words}, which leaves ${who} alone`, t`${words}, which leaves ${who} each alone`);
+}
 
 type Words = readonly [instruction: string, event: string];
 
@@ -131,10 +141,12 @@ function wordsOf(command: Command): Words {
         : [t`Run the clock of ${nodes} at ${percent} speed`, t`the clock of ${nodes} now runs at ${percent} speed`];
     }
     case 'cut': {
-      const to = selectionText(command.to);
-      return command.both
-        ? [t`Cut ${nodes} off from ${to}`, plural(n, t`${who} is cut off from ${to}`, t`${who} are cut off from ${to}`)]
-        : [t`Cut the link from ${nodes} to ${to}`, t`the link from ${nodes} to ${to} is cut`];
+      const [from, to] = linkEndTexts(command);
+      if (!command.both) return [t`Cut the link from ${from} to ${to}`, t`the link from ${from} to ${to} is cut`];
+      const event = hasInnerLinks(command)
+        ? t`${from} is cut off from ${to}`
+        : plural(n, t`${who} is cut off from ${to}`, t`${who} are cut off from ${to}`);
+      return [t`Cut ${from} off from ${to}`, event];
     }
     case 'mend': {
       const to = selectionText(command.to);
@@ -156,6 +168,8 @@ function wordsOf(command: Command): Words {
         t`${who} are cut off from the other servers`,
       );
       if (isolatesOneServer(command.sides)) return [t`Cut ${nodes} off from the other servers`, isolated];
+      if (command.sides.length === 1)
+        return [t`Put ${nodes} on one side`, plural(n, t`${who} is put on one side`, t`${who} are put on one side`)];
       const split = plural(n, t`${who} is split from ${other}`, t`${who} are split from ${other}`);
       return command.sides.length === 2
         ? [t`Split ${nodes} from ${other}`, split]
@@ -315,16 +329,17 @@ export function networkChangeTexts({
 export function linkChangeTexts(command: Extract<Command, { type: 'link' }>): readonly [string, readonly string[]] {
   const { from, to, both, loss, duplicate, latency } = command;
   const isAll = (side: SelectorList) => side.length === 1 && side[0]?.kind === 'all';
+  const [fromText, toText] = linkEndTexts(command);
   const which =
     isAll(from) && isAll(to)
       ? t`every link`
       : both
         ? isAll(from) || isAll(to)
           ? t`every link of ${selectionText(isAll(from) ? to : from)}`
-          : from.length + to.length === 2
-            ? t`the link ${selectionText(from)}–${selectionText(to)}`
-            : t`the link between ${selectionText(from)} and ${selectionText(to)}`
-        : t`the link from ${selectionText(from)} to ${selectionText(to)}`;
+          : from.length + to.length === 2 && !hasInnerLinks(command)
+            ? t`the link ${fromText}–${toText}`
+            : t`the link between ${fromText} and ${toText}`
+        : t`the link from ${fromText} to ${toText}`;
   const changes: string[] = [];
   if (loss !== null) changes.push(t`${compactPercentText(loss)} loss`);
   if (duplicate !== null) changes.push(t`${compactPercentText(duplicate)} duplicates`);

@@ -1,6 +1,8 @@
 // Error messages of the scenario parser.
+
 import { printable } from '../../files/printable.ts';
 import { CONTROLLER_GROUP, FIRST_SHARD_GROUP } from '../../model/kv/shard.ts';
+import { SETUP_OPTIONS } from '../../model/scenario/setup.ts';
 import type { MissingProcess, SyntaxProblem } from '../../scenario/errors.ts';
 import type { FreeTextKind, LessonTextKind, StatementBlockKind } from '../../scenario/expected.ts';
 import { printDrawing } from '../../scenario/printDrawing.ts';
@@ -9,6 +11,7 @@ import { drawingSyntaxText } from '../drawing/drawingError.ts';
 import { impossibleText } from '../drawing/impossible.ts';
 import { truncate } from '../text/op.ts';
 import { andList, orList, sentences } from '../text/richText.ts';
+import { aimedCommandText } from './ambiguityText.ts';
 import { badNumberText } from './numbers.ts';
 import { didYouMean } from './quoting.ts';
 import { syntaxExamplesFor, unexpectedTokenText } from './unexpected.ts';
@@ -72,7 +75,12 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
       : t`A scenario starts with the line "raft 1", but this one starts with "${truncate(found)}".`,
   'late-header': () => t`"raft 1" can only be the first line.`,
   'newer-format': ({ found }) =>
-    t`This scenario uses format ${found}, which is newer than this page. Reload the page, or use format 1.`,
+    sentences(
+      t`This scenario uses format ${found}, which is newer than this page. Reload the page, or use format 1.`,
+      Number(found) > 2 &&
+        Number(found) <= SETUP_OPTIONS.servers.bounds[1] &&
+        t`For ${found} servers, write "raft 1", and "nodes ${found}" below it.`,
+    ),
   'unknown-format': ({ found }) => t`There is no format "${truncate(found)}". The first line is "raft 1".`,
   'second-scenario': ({ firstLine }) =>
     t`A second scenario begins here, after the one at line ${firstLine}. Keep only one of them in the text.`,
@@ -168,7 +176,10 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   // ---- errors in names of processes and groups
   'any-twice': () => t`Write "any" only once.`,
   'bad-draw': ({ most: max }) => t`The number after "any" must be from 1 to ${max}.`,
-  singular: ({ word, plural }) => t`Which ${word}? Write "any ${word}" for one, or "${plural}" for all.`,
+  singular: ({ word, plural, command }) =>
+    command
+      ? sentences(t`Which ${word}?`, aimedCommandText(command))
+      : t`Which ${word}? Write "any ${word}" for one, or "${plural}" for all.`,
   'unknown-process': ({ found, meant }) =>
     sentences(t`There is no server or client called "${truncate(found)}".`, didYouMean(meant)),
   'unknown-server': ({ found, servers }) =>

@@ -2,7 +2,7 @@
 import { SCRIPT_MESSAGE_KINDS } from '../../model/scenario/command.ts';
 import { t, verbatim } from '../../translations/translate.ts';
 
-const SERVER = String.raw`(n\d+|c\d+|leader|\$\w+)`;
+const SERVER = String.raw`(n\d+|c\d+|leader|followers|servers|\$\w+)`;
 const MESSAGES = new RegExp(
   String.raw`^(all +|every +|next +)?(\w+)(?: +(?:from +)?${SERVER} *(?:to|-?>) *${SERVER})?`,
   'i',
@@ -15,14 +15,17 @@ const MESSAGES = new RegExp(
 export function missingMessagePhrase(read: string, rest: string): string | null {
   const [, amount = '', word = '', from = 'n2', to = 'n1'] = MESSAGES.exec(rest) ?? [];
   // `answer` also begins a condition.
-  const kind = SCRIPT_MESSAGE_KINDS.find((one) => one !== 'answer' && one.toLowerCase() === word.toLowerCase());
+  const isPlural = SCRIPT_MESSAGE_KINDS.some((kind) => `${kind}s`.toLowerCase() === word.toLowerCase());
+  const singular = (isPlural ? word.slice(0, -1) : word).toLowerCase();
+  const kind = SCRIPT_MESSAGE_KINDS.find((one) => one !== 'answer' && one.toLowerCase() === singular);
   if (!kind) return null;
   const link = `${from} > ${to}`;
   if (/\bawait +$/i.test(read)) {
     const [mend, deliver] = [verbatim`mend ${link}`, verbatim`deliver next ${kind} ${link}`];
     return t`Only a breakpoint can wait for a message, but a script can make it arrive. Write “${mend}” if its link is cut, and then “${deliver}”.`;
   }
-  if (!/\bdrop +$/i.test(read) || !/^(all|every)/i.test(amount)) return null;
+  const areMany = isPlural || /^(all|every)/i.test(amount) || /^(followers|servers)$/.test(to);
+  if (!/\bdrop +$/i.test(read) || !areMany) return null;
   const [drop, cut, loss] = [
     verbatim`drop next ${kind} ${link}`,
     verbatim`cut ${link}`,
@@ -31,12 +34,29 @@ export function missingMessagePhrase(read: string, rest: string): string | null 
   return t`A script can’t drop all messages of one kind. “${drop}” drops one. “${cut}” drops the messages of every kind, and “${loss}” a share of them.`;
 }
 
+/** Returns the whole refusal of a statement whose first word is ours, but means something else. Otherwise null. */
+export function misusedWordText(statement: string): string | null {
+  const [, word = '', server = ''] = /^(join|leave) +(n\d+)/i.exec(statement) ?? [];
+  if (word) {
+    const line = verbatim`${/^j/i.test(word) ? 'add' : 'remove'} ${server}`;
+    return t`“${word}” is for the groups of a sharded store. For a server of a cluster, write “${line}”.`;
+  }
+  if (!/^retry(?! +\d)\b/i.test(statement)) return null;
+  return t`A client retries by itself, so no line is needed for that. To wait for its answer, write “await answered”.`;
+}
+
 /** Returns what to write in place of a refused line, or null. */
 export function missingPhraseHint(line: string): string | null {
   const code = line.replace(/"[^"]*"|(#|\bnote ).*/g, '…');
   if (/^\s*log [ns]\d/i.test(code)) {
     const example = verbatim`logs 1 1 2 | 1 1 | 1`;
     return t`To start from given logs, write the terms of all servers in one line of the setup: ${example}`;
+  }
+  const asked = /\b(?:get|read|put|write|set|append|cas) .* (?:on|at|from) (n\d+|leader|\$\w+)\s*…?$/.exec(code)?.[1];
+  if (asked) {
+    const first = verbatim`to ${asked}`;
+    const only = verbatim`via ${asked}`;
+    return t`End a request with “${first}” to ask that server first and follow its redirect, or with “${only}” to ask only that server.`;
   }
   if (!/^\s*([@+]\S+ +)?(await|expect|always|if|committed)\b/i.test(code)) return null;
   if (/ or |\|\|/.test(code)) return t`A condition in a script can’t have “or”. Only a breakpoint can.`;

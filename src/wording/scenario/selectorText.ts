@@ -1,6 +1,7 @@
 // Names the processes that a selector picks, such as `the leader`.
 
-import type { Selector, SelectorList } from '../../model/scenario/command.ts';
+import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
+import { hasInnerLinks, hasRest } from '../../model/scenario/commandTargets.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { groupName } from '../shards/groupNames.ts';
 import { andList, plural } from '../text/richText.ts';
@@ -103,4 +104,15 @@ export function selectionText(selection: SelectorList): string {
 /** Like `selectionText`, but for an event, where the random pick has been made: `a follower and 2 clients`. */
 export function pickedSelectionText(selection: SelectorList): string {
   return selection.length === 0 ? t`no server` : andList(selection.map((selector) => selectorText(selector, 'made')));
+}
+
+/** Names both ends of a command's links. "The rest" would hide that the named servers lose their links to each other. */
+export function linkEndTexts(command: Extract<Command, { readonly from: SelectorList }>): [from: string, to: string] {
+  const isEach = command.type !== 'mend' && hasInnerLinks(command);
+  const endText = (end: SelectorList): string => {
+    if (!isEach) return selectionText(end);
+    if (!hasRest(end)) return t`each of ${selectionText(end)}`;
+    return andList(end.map((selector) => (selector.kind === 'rest' ? t`all others` : selectorText(selector))));
+  };
+  return [endText(command.from), endText(command.to)];
 }

@@ -4,6 +4,7 @@ import { isKvRead, isKvWrite } from '../../model/kv/opTraits.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { isHeartbeat, isRequest } from '../../model/network/messageTraits.ts';
 import type { Command, CommandType, MessageCommand } from '../../model/scenario/command.ts';
+import { hasInnerLinks } from '../../model/scenario/commandTargets.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import type { Action } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
@@ -15,12 +16,13 @@ import {
   priorityOrderText,
   targetMessageText,
 } from '../scenario/commandText.ts';
-import { selectionText, selectorText } from '../scenario/selectorText.ts';
+import { linkEndTexts, selectionText, selectorText } from '../scenario/selectorText.ts';
 import { optionName } from '../scenario/setupOptions.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { messageTypeName } from '../text/message.ts';
 import { opTextInQuotes, truncatedOpText } from '../text/op.ts';
-import { andList, count, joinWithCommas } from '../text/richText.ts';
+import { andList, count, joinWithCommas, sentences } from '../text/richText.ts';
+import { linkFactSentence, splitSentence } from './linkSentences.ts';
 import { subjectOf } from './subject.ts';
 
 /** What the sentences need to know beyond the actions. */
@@ -69,14 +71,24 @@ export function actionSentences(actions: readonly Action[], context: ActionConte
   let lastLikeness = '';
   for (const action of actions) {
     const [last, likeness] = [all.at(-1), likenessOf(action)];
-    if (last && JOINED.includes(action.command.type) && likeness === lastLikeness) last.push(action);
+    const isJoined = JOINED.includes(action.command.type) && !action.linkFacts && !last?.[0].linkFacts;
+    if (last && isJoined && likeness === lastLikeness) last.push(action);
     else all.push([action]);
     lastLikeness = likeness;
   }
-  return all.map((series) => ({
-    actions: series,
-    text: sentenceOf(series, actorOf(series[0]), isQueued(series[0]), bugTitle),
-  }));
+  return all.map((series) => {
+    const [first] = series;
+    const own = sentenceOf(series, actorOf(first), isQueued(first), bugTitle);
+    return { actions: series, text: addLinkFacts(own, first, actorOf(first)) };
+  });
+}
+
+/** Adds the facts about the links to a command's `own` sentence. The real sides replace it if it only lists others. */
+function addLinkFacts(own: string, { command, linkFacts = [] }: Action, actor: string): string {
+  const [first, ...others] = linkFacts;
+  if (first?.kind === 'split' && (command.type === 'partition' || (command.type === 'cut' && hasInnerLinks(command))))
+    return sentences(splitSentence(first, actor), ...others.map(linkFactSentence));
+  return sentences(own, ...linkFacts.map(linkFactSentence));
 }
 
 /** A leader may refuse a change of members or of leadership, so these are only asked for. */
@@ -225,7 +237,7 @@ function requestsText(series: readonly Action[]): string {
 }
 
 function cutSentence(command: Command & { readonly type: 'cut' | 'mend' }, actor: string): string {
-  const [from, to] = [selectionText(command.from), selectionText(command.to)];
+  const [from, to] = linkEndTexts(command);
   if (command.type === 'cut')
     return command.both ? t`${actor} cut ${from} off from ${to}.` : t`${actor} cut the link from ${from} to ${to}.`;
   return command.both

@@ -11,8 +11,8 @@ export interface Subject {
 /** A longer list would fill the line. */
 const MAX_NAMES = 6;
 
-export function subjectOf(nodes: readonly NodeId[]): Subject {
+export function subjectOf(nodes: readonly NodeId[], maxNames = MAX_NAMES): Subject {
   const ids = [...new Set(nodes)].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
-  const [named, others] = [ids.slice(0, MAX_NAMES / 2), ids.length - MAX_NAMES / 2];
-  return { who: andList(ids.length > MAX_NAMES ? [...named, count(others, 'other')] : ids), size: ids.length };
+  const [named, others] = [ids.slice(0, maxNames / 2), ids.length - maxNames / 2];
+  return { who: andList(ids.length > maxNames ? [...named, count(others, 'other')] : ids), size: ids.length };
 }

@@ -6,7 +6,7 @@ import type { Command } from '../../../model/scenario/command.ts';
 import { singleTarget } from '../../../model/scenario/commandTargets.ts';
 import { t } from '../../../translations/translate.ts';
 import { scriptProblemText } from '../../../wording/problems/scriptProblem.ts';
-import { commandEventText } from '../../../wording/scenario/commandText.ts';
+import { commandEventText, withCaveat } from '../../../wording/scenario/commandText.ts';
 import { opText } from '../../../wording/text/op.ts';
 import { firstIndexFrom, type TimeWindow, timeScale } from '../../figures/timeWindow.ts';
 import { textWidth, truncateToWidth } from '../../theme/textWidth.ts';
@@ -142,7 +142,7 @@ export function markText({ event }: Pick<EventMark, 'event'>): string {
     case 'OperationCalled':
       return opText(event.operation.op);
     case 'CommandPerformed':
-      return commandEventText(event.command, singleTarget(event.command, event.nodes));
+      return withCaveat(commandEventText(event.command, singleTarget(event.command, event.nodes)), event.caveat);
     case 'InvariantViolated':
       return t`broken guarantee`;
     case 'ExpectationFailed':

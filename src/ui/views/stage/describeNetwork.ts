@@ -1,5 +1,6 @@
 // The stage's network in sentences: the sides of a partition, the faulty links, and the messages in flight.
 import type { NodeId } from '../../../model/base/ids.ts';
+import { haveLink, isCutBothWays, partitionSides } from '../../../model/network/sides.ts';
 import { currentPuzzle } from '../../../model/scenario/director.ts';
 import { isLostAtCut, linkRule, type Node, serversOf } from '../../../model/world.ts';
 import { t } from '../../../translations/translate.ts';
@@ -10,10 +11,6 @@ import type { PictureSource } from '../../figures/pictureSource.ts';
 import { shownProcesses } from './describeProcesses.ts';
 import type { PartitionSide } from './layout/layoutTypes.ts';
 import { columnHeading, sideMajorityText } from './network/sideHeading.ts';
-import { isCutBothWays, partitionSides } from './network/sides.ts';
-
-/** Two clients exchange no messages, and neither do two workers. */
-const haveLink = (a: Node, b: Node): boolean => a !== b && (a.kind === 'server' || a.kind !== b.kind);
 
 export function describeNetwork(source: PictureSource): readonly string[] {
   const { world } = source;

@@ -6,7 +6,7 @@ import { withTargets } from '../../../model/scenario/commandTargets.ts';
 import { countText } from '../../../translations/formats.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { describeEvent } from '../../../wording/events/sentence.ts';
-import { commandEventText } from '../../../wording/scenario/commandText.ts';
+import { commandEventText, withCaveat } from '../../../wording/scenario/commandText.ts';
 import { toPlainText } from '../../../wording/text/richText.ts';
 import { splitOutsideValues } from '../../../wording/text/valueSentences.ts';
 import { widthInLetters } from '../../theme/textWidth.ts';
@@ -61,8 +61,9 @@ export function nextText(event: Event): { readonly text: string; readonly short:
 function wordsFor(event: Event): NextEventText {
   switch (event.type) {
     case 'CommandPerformed': {
-      const { command, nodes } = event;
-      const text = commandEventText('nodes' in command && nodes.length > 0 ? withTargets(command, nodes) : command);
+      const { command, nodes, caveat } = event;
+      const named = 'nodes' in command && nodes.length > 0 ? withTargets(command, nodes) : command;
+      const text = withCaveat(commandEventText(named), caveat);
       const brief = SHORT_COMMAND_TEXTS[command.type];
       return brief ? { text, brief: t(brief) } : text;
     }

@@ -46,7 +46,7 @@ function lessonVerdict(
   problems: readonly LineNote[],
   goalWarnings: readonly GoalWarning[],
 ): Verdict {
-  const [first] = [...problems, ...goalWarnings, ...run.lines.filter(({ vacuous }) => vacuous)];
+  const [first] = [...problems, ...goalWarnings, ...run.lines.filter(({ vacuous, remark }) => vacuous || remark)];
   if (!first) return { tone: 'passed', text: t`It runs to its end, in ${count(countStops(scenario.script), 'step')}.` };
   const { line } = first;
   return problems.length > 0

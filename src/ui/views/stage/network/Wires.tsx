@@ -1,6 +1,7 @@
 // The layers behind the servers: outlines around sets of servers, links, and the clerks' open requests.
 import { memo, useMemo } from 'react';
 import type { NodeId } from '../../../../model/base/ids.ts';
+import { isCutBothWays } from '../../../../model/network/sides.ts';
 import { linkRule } from '../../../../model/world.ts';
 import {
   angleInDegrees,
@@ -17,7 +18,7 @@ import { MANY_SERVERS } from '../layout/layoutStage.ts';
 import type { LinkShape, PartitionSide, ServerPlace, StageLayout } from '../layout/layoutTypes.ts';
 import { routesOf } from '../layout/routes.ts';
 import type { JointLabel } from './jointLabels.ts';
-import { isCutBothWays, type NetworkState, sideOutline } from './sides.ts';
+import { type NetworkState, sideOutline } from './sides.ts';
 import './wires.css';
 
 interface SideAreaProps {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { partitionSides } from '../../../../model/network/sides.ts';
 import type { Configuration } from '../../../../model/raft/members.ts';
 import type { LinkRule } from '../../../../model/scenario/command.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
@@ -6,7 +7,7 @@ import { distanceToLine } from '../../../figures/geometry.ts';
 import { server } from '../../../tests/sampleWorld.fixture.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
 import { columnHeading } from './sideHeading.ts';
-import { networkPartitionOf, partitionSides, sideOutline } from './sides.ts';
+import { networkPartitionOf, sideOutline } from './sides.ts';
 import { linkShapes } from './Wires.tsx';
 
 const OPEN: LinkRule = { cut: false, loss: 0, duplicate: 0, latency: [10, 30] };

@@ -1,7 +1,8 @@
-// Finds the sides of a network partition, and computes the outline around a set of servers.
+// Describes a network partition for the layout, and computes the outline around a set of servers.
 import { polygonHull } from 'd3-polygon';
 import type { NodeId } from '../../../../model/base/ids.ts';
-import { linkRule, type World } from '../../../../model/world.ts';
+import { isCutBothWays, partitionSides } from '../../../../model/network/sides.ts';
+import type { World } from '../../../../model/world.ts';
 import {
   closedPath,
   distance,
@@ -15,33 +16,6 @@ import type { NetworkPartition, PartitionSide, ServerPlace, StageLayout } from '
 
 /** The part of a world that says which processes can reach each other. */
 export type NetworkState = Pick<World, 'setup' | 'link' | 'links' | 'unplugged'>;
-
-export function isCutBothWays(network: NetworkState, a: NodeId, b: NodeId): boolean {
-  return linkRule(network, a, b).cut && linkRule(network, b, a).cut;
-}
-
-/**
- * Returns the connected components of the servers: a single side if there is no partition. One open direction is enough to
- * connect two servers.
- */
-export function partitionSides(network: NetworkState, servers: readonly NodeId[]): readonly PartitionSide[] {
-  const sides: NodeId[][] = [];
-  const placed = new Set<NodeId>();
-  for (const first of servers) {
-    if (placed.has(first)) continue;
-    const side = [first];
-    placed.add(first);
-    for (let i = 0; i < side.length; i++) {
-      for (const other of servers) {
-        if (placed.has(other) || isCutBothWays(network, side[i] as NodeId, other)) continue;
-        side.push(other);
-        placed.add(other);
-      }
-    }
-    sides.push(servers.filter((id) => side.includes(id)));
-  }
-  return sides;
-}
 
 /** Returns null if the servers aren't partitioned. */
 export function networkPartitionOf(

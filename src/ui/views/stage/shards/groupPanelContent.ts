@@ -7,6 +7,7 @@ import { isKvWrite } from '../../../../model/kv/opTraits.ts';
 import { CONTROLLER_GROUP } from '../../../../model/kv/shard.ts';
 import type { StoreData } from '../../../../model/kv/stores.ts';
 import { announcedConfig, newestShardConfig } from '../../../../model/kv/worldShardConfigs.ts';
+import { isCutBothWays, partitionSides } from '../../../../model/network/sides.ts';
 import { actingLeaders, groupMachine, hasRunningMajority, serversInGroup } from '../../../../model/raft/group.ts';
 import { serversOf, type World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
@@ -19,7 +20,7 @@ import { truncate } from '../../../../wording/text/op.ts';
 import { count, joinWithCommas } from '../../../../wording/text/richText.ts';
 import { joinToFit } from '../layout/joinToFit.ts';
 import { sideHeading } from '../network/sideHeading.ts';
-import { isCutBothWays, type NetworkState, partitionSides } from '../network/sides.ts';
+import type { NetworkState } from '../network/sides.ts';
 import { serverDataText } from '../servers/serverData.ts';
 
 /** A group's copy of a shard. */

@@ -1,0 +1,85 @@
+// Judges the corrections of words that may refer to the server of an earlier line, as in `restart follower`.
+import type { CommandType } from '../../model/scenario/command.ts';
+import { isAimedCommand, UNDO_SELECTORS, type UndoCommand } from '../undoCommands.ts';
+import { addsDraw, type Judgement, type Proposal } from './proposal.ts';
+import type { TypedStatement } from './typedStatements.ts';
+
+/** The commands that cause a fault, and the statements that end it on every server. */
+type Fault = readonly [causes: readonly string[], end: RegExp];
+
+const CRASH: Fault = [['crash', 'nemesis'], /^restart (down|servers|all)$/];
+
+const FAULTS: Readonly<Record<UndoCommand | 'mend', Fault>> = {
+  restart: CRASH,
+  wipe: CRASH,
+  restore: CRASH,
+  resume: [['pause', 'nemesis'], /^resume (servers|all)$/],
+  connect: [['disconnect'], /^(heal |connect (disconnected|servers|all))$/],
+  promote: [['demote', 'add'], /^promote learners$/],
+  mend: [['cut', 'partition', 'disconnect', 'nemesis'], /^heal $/],
+};
+
+/** Returns the statements with a fault that may still last. */
+function findOpenFaults([causes, end]: Fault, above: readonly TypedStatement[]): TypedStatement[] {
+  const start = above.findLastIndex(({ keyword, rest }) => end.test(`${keyword} ${rest}`)) + 1;
+  return above.slice(start).filter(({ keyword }) => causes.includes(keyword));
+}
+
+/** Reduces `the crashed leader` to `leader`, and `any 2 nodes` to `2 servers`. */
+const bareSelection = ({ rest }: TypedStatement): string =>
+  rest.replace(/\b(the|an?|any|one|random|down|disconnected) +/g, '').replace(/\bnode/, 'server');
+
+/**
+ * A command that undoes a fault needs the server that has it. That server is evident only if there is one such fault,
+ * in the same words. A correction of only the command's word stays, because the run then gives its line a remark.
+ */
+export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
+  const { statement, typed, above } = proposal;
+  if (!isAimedCommand(type) || typed.some(({ rest }) => rest === statement.rest)) return null;
+  const faults = type === 'add' ? [] : findOpenFaults(FAULTS[type], above);
+  const [fault, other] = faults;
+  if (!addsDraw(proposal) && !(fault && /\bleader\b/.test(statement.rest))) return null;
+  const selection = bareSelection(statement);
+  const isSame = fault && !other && bareSelection(fault) === selection && !/client|clerk|worker/.test(selection);
+  if (isSame && type !== 'add' && type !== 'mend') return `${type} ${UNDO_SELECTORS[type]}`;
+  return { code: 'which-server', command: type };
+}
+
+/** After these, `any` can draw the same server again. So a second such line may be for that server, or for another. */
+const LASTING: readonly string[] = ['disconnect', 'pause', 'cut', 'link', 'disk', 'apply', 'clock', 'bug'];
+
+const CHECKS: readonly string[] = ['await', 'expect', 'always', 'if'];
+
+/** Matches a random server, with or without its `any`, but not `node 3` or `follower n3`. */
+const DRAW =
+  /\b(follower|voter|learner|worker|(server|node)(?! \d))\b(?! [nsw]\d)|\b(any|\d+) (followers|servers|nodes|up|connected)\b/;
+
+/** A noun becomes a random server only if it can't refer to an earlier one. */
+export function judgeDraw(type: CommandType, proposal: Proposal): Judgement {
+  const noun = /\bany (?:\d+ )?(follower|server|voter|learner|worker)/.exec(proposal.statement.rest)?.[1];
+  if (!noun || !addsDraw(proposal)) return null;
+  const mayBeMeant = ({ keyword, rest }: TypedStatement): boolean => {
+    // A server that has crashed is no follower.
+    if (CHECKS.includes(keyword) || (keyword === 'crash' && noun === 'follower')) return false;
+    return (keyword === type && LASTING.includes(type)) || DRAW.test(rest);
+  };
+  return proposal.above.some(mayBeMeant) ? { code: 'second-draw', noun } : null;
+}
+
+/** The commands after which another server may lead. */
+const UPSETS: readonly string[] = [
+  ...LASTING,
+  ...'crash restart partition timeout transfer remove demote replace recover nemesis drop delay switch'.split(' '),
+];
+
+const isWaiting = ({ keyword }: TypedStatement): boolean => ['wait', 'await', 'agree'].includes(keyword);
+
+/** For "a new leader", `let previous = leader` is the old one only if no time has passed since the fault. */
+export function judgeOldLeader({ statement, typed, above }: Proposal): Judgement {
+  if (!typed.some(({ rest }) => /\b(new|another) leader/.test(rest))) return null;
+  const start = above.findLastIndex((other) => isWaiting(other) && /\bleader\b(?!\.)/.test(other.rest)) + 1;
+  const recent = [...above.slice(start), statement];
+  const fault = recent.findIndex(({ keyword }) => UPSETS.includes(keyword));
+  const isLate = fault >= 0 && recent.slice(fault + 1).some((other) => isWaiting(other) || other.hasTime);
+  return isLate ? { code: 'old-leader' } : null;
+}

@@ -1,0 +1,71 @@
+// Judges whether a corrected line does what the typed words evidently mean. That it parses isn't enough.
+import type { Command } from '../../model/scenario/command.ts';
+import { commandSelections } from '../../model/scenario/commandTargets.ts';
+import type { Setup } from '../../model/scenario/setup.ts';
+import { parseCommand, setupsOf } from '../parse.ts';
+import { judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
+import { dropNoun, judgeNeighbours } from './nouns.ts';
+import type { Ambiguity, Judgement, Proposal } from './proposal.ts';
+import { judgeSides } from './sides.ts';
+import { splitStatements, type TypedStatement } from './typedStatements.ts';
+
+const isAmong = (statement: TypedStatement, others: readonly TypedStatement[]): boolean =>
+  others.some(({ text }) => text === statement.text);
+
+/**
+ * Returns the line that is evidently meant, which is usually `proposedLine`, or else why there is none. `textAbove` is
+ * the text before the line. Statements that stay as they were typed aren't judged.
+ */
+export function judgeReading(typedLine: string, proposedLine: string, textAbove: string): string | Ambiguity {
+  const written = splitStatements(typedLine);
+  const proposed = splitStatements(proposedLine);
+  const typed = written.filter((statement) => !isAmong(statement, proposed));
+  const setup = setupsOf(`${textAbove}\n${proposedLine}`)[0] as Setup;
+  const earlier = splitStatements(textAbove);
+  for (const [i, statement] of proposed.entries()) {
+    if (isAmong(statement, written)) continue;
+    const judgement = judgeStatement({ statement, typed, above: [...earlier, ...proposed.slice(0, i)], setup });
+    if (judgement === null) continue;
+    if (typeof judgement !== 'string') return judgement;
+    // The statement that is meant is judged too. No judgement undoes another, so this ends.
+    return judgeReading(
+      typedLine,
+      proposedLine.replace(statement.text, () => judgement),
+      textAbove,
+    );
+  }
+  return proposedLine;
+}
+
+function judgeStatement(proposal: Proposal): Judgement {
+  const { keyword, rest, text } = proposal.statement;
+  if (keyword === 'wait') return judgeWait(rest);
+  if (keyword === 'let') return judgeOldLeader(proposal) ?? dropNoun(proposal) ?? judgeNeighbours(proposal);
+  const read = parseCommand(text, proposal.setup);
+  // Of the other statements, only a check of a value ends with a selection.
+  if (!read.ok) return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : null;
+  const { command } = read;
+  const hasList = commandSelections(command).all.some((selection) => selection.length > 1);
+  return (
+    (hasList ? dropNoun(proposal) : null) ??
+    judgeUndo(command.type, proposal) ??
+    (hasList ? judgeNeighbours(proposal) : null) ??
+    judgeDraw(command.type, proposal) ??
+    judgeSides(command, proposal) ??
+    judgeDelete(command, proposal)
+  );
+}
+
+/** People who write a smaller number without a unit often mean seconds. */
+const LEAST_EVIDENT_MS = 100;
+
+const judgeWait = (amount: string): Judgement =>
+  /^[1-9]\d*$/.test(amount) && Number(amount) < LEAST_EVIDENT_MS ? { code: 'no-unit', amount } : null;
+
+/** `delete n3` names no client, so it may be about the server. */
+function judgeDelete(command: Command, { typed }: Proposal): Judgement {
+  if (command.type !== 'call' || command.call.type !== 'delete') return null;
+  const { key } = command.call;
+  const isServer = /^(n\d+|leader|follower|server|node)$/.test(key) && typed.some(({ text }) => /^del/i.test(text));
+  return isServer ? { code: 'server-or-key', server: /^(n\d+|leader)$/.test(key) ? key : 'n3' } : null;
+}

@@ -1,0 +1,149 @@
+// A correction does what the typed words evidently mean. Otherwise there is none, and the message names the choices.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { propertySuites } from '../../../scripts/suites.ts';
+import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { serversOf } from '../../model/world.ts';
+import { adviceOn } from '../../wording/scenario/advice.ts';
+import { syntaxErrorText } from '../../wording/scenario/errors.ts';
+import { parse, parseCommand, setupsOf } from '../parse.ts';
+
+const START = 'raft 1\nawait leader\n';
+
+/** Accepts corrections as long as there are any. ` / ` separates lines. */
+function acceptAll(lines: string, start = START) {
+  let text = start + lines.replaceAll(' / ', '\n');
+  for (;;) {
+    const read = parse(text);
+    const advice = read.ok ? [] : adviceOn(text, read.errors);
+    const correction = advice.find((item) => item.correction)?.correction;
+    if (!correction)
+      return { read, lines: text.slice(start.length).replaceAll('\n', ' / '), message: advice[0]?.message };
+    text = correction.text;
+  }
+}
+
+const rowsOf = (table: string) =>
+  table
+    .trim()
+    .split('\n')
+    .map((row) => row.split(' ⇒ ') as [string, string]);
+
+it.each(
+  rowsOf(`
+crash follower / wait 500 / restart follower ⇒ crash any follower / wait 500 / restart down
+crash 2 followers / restart 2 followers ⇒ crash any 2 followers / restart down
+crash server; reboot server ⇒ crash any server; restart down
+crash a follower / restart down / kill follower / revive the follower ⇒ crash any follower / restart down / crash any follower / restart down
+disconnect follower / reconnect follower ⇒ disconnect any follower / connect disconnected
+pause follower / resume follower ⇒ pause any follower / resume servers
+crash follower / wipe follower / restore follower ⇒ crash any follower / wipe down / restore down
+demote follower / promote follower ⇒ demote any follower / promote learners
+kill the leader / restart the leader ⇒ crash leader / restart down
+crash leader / restart crashed leader ⇒ crash leader / restart down
+crash n1 / restart crashed servers ⇒ crash n1 / restart down
+crash follower n3 ⇒ crash n3
+crash server s3 ⇒ crash n3
+crash n3 / restart follower n3 ⇒ crash n3 / restart n3
+remove server leader ⇒ remove leader
+crash the leader server ⇒ crash leader
+crash nodes n1 and n2 ⇒ crash n1, n2
+kill all followers ⇒ crash followers
+let f = follower n3 ⇒ let f = n3
+expect value x=1 on nodes n1 and n2 ⇒ expect value x=1 on n1, n2
+partition the leader ⇒ partition leader | rest
+split leader # now ⇒ partition leader | rest # now
+split leader from followers ⇒ partition leader | rest
+isolate n1, n2, n3 from the rest ⇒ partition n1, n2, n3 | rest
+election 1000 ⇒ change election 1000..2000
+set election 1s ⇒ change election 1000..2000`),
+)('corrects %s to what it means', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
+
+it.each(
+  rowsOf(`
+crash follower / crash follower / timeout follower ⇒ crash any follower / crash any follower / timeout any follower
+kill leader / revive leader ⇒ crash leader / restart leader
+restart the leader ⇒ restart leader
+note Then crash a follower / restart the leader ⇒ note Then crash a follower / restart leader
+isolate n1 from the rest ⇒ cut n1 <> rest
+partition leader; kill n1 ⇒ partition leader; crash n1
+put leader n1 ⇒ call c1 put leader n1
+delete x ⇒ call c1 delete x
+sleep 500 / wait 2 // short ⇒ wait 500 / wait 2 # short
+partition leader | rest / await new leader ⇒ partition leader | rest / let previous = leader; await leader != $previous`),
+)('still corrects %s', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
+
+it.each(
+  rowsOf(`
+restart follower ⇒ “restart down”
+crash leader / crash any follower / restart follower ⇒ “restart down”
+nemesis / crash any follower / restart follower ⇒ “restart down”
+cut leader <> any follower / mend leader <> follower ⇒ “heal” + “let s = any follower”
+cut leader <> rest / wait 1s / heal leader ⇒ “heal”
+disk any follower 500 / disk follower 0 ⇒ “let s = any follower”
+link leader <> n1 latency 200 / link leader <> follower latency 10 ⇒ “let s = any follower”
+disconnect any follower / disconnect follower ⇒ “any 2 followers”
+add server ⇒ “spares 1” + “add n6”
+add 2 servers ⇒ “spares 1”
+kill leader n1 ⇒ “leader” and “n1” are two selectors
+partition leader | rest / wait 1s / await new leader ⇒ “let old = leader” + “await leader != $old”
+transfer n3 / +500 await new leader ⇒ “let old = leader”
+partition n1 and n2 ⇒ “partition n1, n2 | rest” + “cut n1 <> n2”
+partition n1 from n3 ⇒ “cut n1 <> n3”
+partition s1,s2 s3,s4,s5 ⇒ “partition n1, n2 | rest”
+partition {n1, n2} {n3} ⇒ “partition n1, n2 | n3 | rest”
+link n1, n2 <> others loss 10% ⇒ “rest” would include
+drop heartbeats from leader to followers ⇒ “cut leader > followers”
+drop heartbeats from n2 to n1 ⇒ “cut n2 > n1”
+call c1 get x from n3 ⇒ “to n3” + “via n3”
+delete n3 ⇒ “remove n3” + "call c1 delete
+sleep 2 ⇒ “wait 2s” + “wait 2ms”
+isolate n4 and n5 ⇒ “partition n4, n5 | rest” + “disconnect n4, n5”
+retry c1 ⇒ retries by itself
+join n6 ⇒ “add n6”
+leave n3 ⇒ “remove n3”`),
+)('offers nothing for %s, and names the choices', (typed, choices) => {
+  const { lines, message } = acceptAll(typed);
+  expect(lines).toBe(typed);
+  for (const choice of choices.split(' + ')) expect(message).toContain(choice);
+});
+
+it('names “nodes” for a version that could be a number of servers', () => {
+  expect(acceptAll('raft 5', '').message).toContain('"nodes 5"');
+  expect(acceptAll('raft 500', '').message).not.toContain('nodes');
+});
+
+it('advises no random server for a restart in the search box', () => {
+  const read = parseCommand('restart follower', setupsOf(START)[0]!);
+  expect(read.ok || syntaxErrorText(read.error)).toMatch(/^Which follower\? Write “restart down”/);
+});
+
+const pair = fc.constantFrom(
+  ['crash', 'restart'],
+  ['kill', 'revive'],
+  ['pause', 'resume'],
+  ['freeze', 'unpause'],
+  ['disconnect', 'connect'],
+  ['unplug', 'reconnect'],
+);
+const target = fc.constantFrom(
+  ...'follower|a follower|server|2 followers|leader|the leader|the leader server|node 3|follower n4|server S1|nodes n1 and n5'.split(
+    '|',
+  ),
+);
+
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
+  it(`a corrected repair ends its fault, or its line gets a warning (${runs.numRuns} scripts)`, suite, () => {
+    let repaired = 0;
+    const isSafe = fc.property(fc.nat(999), pair, target, (seed, [fault, repair], who) => {
+      const start = `raft 1\nseed ${seed}\nawait leader\n`;
+      const { read, lines } = acceptAll(`${fault} ${who} / wait 600 / ${repair} ${who} / end`, start);
+      if (!read.ok) return;
+      const { world, remarks, linesWithoutEffect } = runHeadless(read.scenario, { until: null });
+      const isWhole = world.unplugged.length === 0 && serversOf(world).every(({ health }) => health === 'up');
+      expect(isWhole || remarks.length + linesWithoutEffect.length > 0, lines).toBe(true);
+      repaired += Number(isWhole);
+    });
+    fc.assert(isSafe, runs);
+    expect(repaired).toBeGreaterThan(runs.numRuns / 2);
+  });
