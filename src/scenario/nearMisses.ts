@@ -71,7 +71,7 @@ const STATEMENTS: readonly Rewrite[] = [
     phrase`(n\d+) (?:is|becomes) leader`,
     ([, server], above) => (hasBegun(above) ? `await leader ${server}` : elect(server)),
   ],
-  [phrase`(?:make|elect) (n\d+)(?: as)?(?: leader)?`, ([, server]) => elect(server)],
+  [phrase`(?:make|elect) ((?:[ns]|node|server)\d+|[A-G]|\$\w+)(?: as)?(?: leader)?`, ([, server]) => elect(server)],
   [phrase`(SERVER) (crash|restart|pause|resume|timeout)(?:e?s)?`, '$2 $1'],
   [phrase`(?:(SERVER) times out|(?:time out|(?:start )?election(?: on)?) (SERVER))`, 'timeout $1$2'],
   [phrase`start (n\d+|down)`, 'restart $1'],

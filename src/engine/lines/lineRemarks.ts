@@ -6,7 +6,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { type CommandOrigin, findOrigin } from './commandEffects.ts';
 import { createLineFinder } from './linesWithoutEffect.ts';
-import { judgeCommand, judgeLet } from './remarkRules.ts';
+import { judgeCommand, judgeLet, judgeRecovery } from './remarkRules.ts';
 
 interface RemarkWatcher {
   /** `done` is the number of user commands up to `after`. */
@@ -41,11 +41,12 @@ export function watchLineRemarks(scenario: Scenario): RemarkWatcher {
           add(statement, judgeLet(statement.action.name, statement.action.nodes, before, after.now));
       }
       for (const event of events) {
-        if (event.type !== 'CommandPerformed') continue;
+        if (event.type !== 'CommandPerformed' && event.type !== 'CommandIgnored') continue;
         const origin = findOrigin(scenario, event.line, before, done - 1);
         if (origin === undefined) continue;
-        const isWritten = typeof origin !== 'number' && origin.action.do === 'command';
-        add(origin, judgeCommand(isWritten ? origin.action.command : event.command, event, before));
+        const { command } = typeof origin !== 'number' && origin.action.do === 'command' ? origin.action : event;
+        if (event.type === 'CommandPerformed') add(origin, judgeCommand(command, event, before));
+        else if (command.type === 'recover') add(origin, judgeRecovery(command.nodes, before, event.at));
       }
     },
     results() {

@@ -7,7 +7,7 @@ import { commandSelections, hasRest, isOneProcess, standsForRest } from '../../m
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import type { Remark } from '../../model/scenario/lineRemark.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
-import { hasCuts, type Node, nodeOf, serversOf, type World } from '../../model/world.ts';
+import { cutLinkIds, hasCuts, type Node, nodeOf, type World } from '../../model/world.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
 import { printSelection } from '../../scenario/printValues.ts';
 import { selectorScopeOf } from '../world/measure.ts';
@@ -34,12 +34,12 @@ export function judgeCommand(command: Command, event: Performed, before: World):
     case 'partition':
       return isHeal(command.sides, before) ? null : judgePartition(command.sides, event, scope);
     case 'cut':
-      return judgeCut(command, scope);
+      return judgeCut(command, scope, before);
     case 'restart':
     case 'connect':
       return judgeUndo(command.type, command.nodes, event.nodes, before);
     case 'recover':
-      return judgeRecovery(event.nodes, before);
+      return judgeRecovery(command.nodes, before, event.at);
     default:
       return null;
   }
@@ -82,8 +82,8 @@ const printPartition = (...sides: SelectorList[]): string => printCommand({ type
 
 function judgePartition(sides: readonly SelectorList[], { caveat }: Performed, scope: SelectorScope): Remark | null {
   if (caveat?.kind === 'no-cut') return judgeWholeNetwork(sides, scope);
-  const servers = serversOf({ nodes: knownNodes(scope) }).map(({ id }) => id);
-  const nodes = servers.filter((id) => caveat?.nodes.includes(id));
+  const known = knownNodes(scope);
+  const nodes = caveat?.kind === 'no-side' ? caveat.nodes.filter((id) => known.some((node) => node.id === id)) : [];
   if (nodes.length < 2) return null;
   const [from, to] = sides;
   const isLink = from && to && sides.length === 2 && sides.every(isOneProcess);
@@ -106,7 +106,7 @@ function judgeWholeNetwork(sides: readonly SelectorList[], scope: SelectorScope)
   return { code: 'no-cut', emptySide: empty ? printSelection(empty) : null, instead };
 }
 
-function judgeCut(command: CutCommand, scope: SelectorScope): Remark | null {
+function judgeCut(command: CutCommand, scope: SelectorScope, before: World): Remark | null {
   const { from, to, both } = command;
   if (hasRest(from) === hasRest(to)) return null;
   const side = hasRest(from) ? to : from;
@@ -115,8 +115,10 @@ function judgeCut(command: CutCommand, scope: SelectorScope): Remark | null {
   if (nodes.length < 2 || !nodes.some((id) => included.includes(id))) return null;
   const others = named(included.filter((id) => !nodes.includes(id)));
   if (others.length === 0) return null; // It names all servers, so it can only be meant to cut them apart.
-  const oneWay = hasRest(from) ? { ...command, from: others } : { ...command, to: others };
-  return { code: 'cut-apart', nodes, instead: both ? printPartition(side, REST) : printCommand(oneWay) };
+  const byName = hasRest(from) ? { ...command, from: others } : { ...command, to: others };
+  // A partition would end the earlier cuts.
+  const instead = both && cutLinkIds(before).length === 0 ? printPartition(side, REST) : printCommand(byName);
+  return { code: 'cut-apart', nodes, instead };
 }
 
 /** Whether a selector says which servers it wants, by their names or their health, and not just by their role. */
@@ -153,7 +155,9 @@ function judgeUndo(
   return { code: isRestart ? 'still-down' : 'still-disconnected', nodes, faulty, instead };
 }
 
-function judgeRecovery(survivors: readonly NodeId[], before: World): Remark | null {
+/** This also holds for a `recover` that was refused, because the refusal doesn't mention `restart`. */
+export function judgeRecovery(selection: SelectorList, before: World, now: number): Remark | null {
+  const survivors = resolveSelection(scopeAt(before, now), selection);
   const nodes = survivors.filter((id) => nodeOf(before, id)?.health === 'down');
   if (nodes.length === 0 || !hasRunningMajority(before, MAIN_GROUP)) return null;
   return { code: 'needless-recovery', nodes, instead: printCommand({ type: 'restart', nodes: named(nodes) }) };

@@ -139,11 +139,16 @@ export function applyPartition(
   return { nodes: sides.flat() };
 }
 
-/** Returns null if a partition has several sides, and every process but the clients is on one of them. */
+/** Returns null if a partition makes just the sides that it lists, and several of them. */
 export function findPartitionCaveat(scope: SelectorScope, written: readonly SelectorList[]): PartitionCaveat | null {
-  const sides = resolvePartitionSides(scope, written).filter((side) => side.length > 0);
+  const sides = resolvePartitionSides(scope, written);
   const placed = sides.flat();
   const nodes = scope.nodes.filter(({ id, kind }) => kind !== 'clerk' && !placed.includes(id)).map(({ id }) => id);
-  if (sides.length + nodes.length < 2) return { kind: 'no-cut' };
-  return nodes.length > 0 ? { kind: 'no-side', nodes } : null;
+  if (sides.filter((side) => side.length > 0).length + nodes.length < 2) return { kind: 'no-cut' };
+  if (nodes.length > 0) return { kind: 'no-side', nodes };
+  const namedTwice = written.flatMap((side, i) => {
+    const names = side.filter(({ kind }) => kind === 'id' || kind === 'name' || kind === 'leader');
+    return resolveSelection(scope, names).filter((id) => !sides[i]?.includes(id));
+  });
+  return namedTwice.length > 0 ? { kind: 'two-sides', nodes: namedTwice } : null;
 }

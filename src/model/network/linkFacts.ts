@@ -25,7 +25,7 @@ export type LinkFact =
   | ({ readonly kind: 'stillCutOff' } & LinkSet)
   | { readonly kind: 'stillDisconnected' | 'stillLossy'; readonly nodes: readonly NodeId[] };
 
-/** A partition that doesn't make the sides that it lists. `no-side`: these processes are on none, so each is alone. */
+/** Why a partition doesn't make the sides that it lists. */
 export type PartitionCaveat =
-  | { readonly kind: 'no-side'; readonly nodes: readonly NodeId[] }
-  | { readonly kind: 'no-cut' };
+  /** `no-side`: these processes are on none, so each is alone. `two-sides`: two sides name them, and only one has them. */
+  { readonly kind: 'no-side' | 'two-sides'; readonly nodes: readonly NodeId[] } | { readonly kind: 'no-cut' };

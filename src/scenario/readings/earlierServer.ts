@@ -25,6 +25,8 @@ function findOpenFaults([causes, end]: Fault, above: readonly TypedStatement[]):
   return above.slice(start).filter(({ keyword }) => causes.includes(keyword));
 }
 
+export const hasOpenCuts = (above: readonly TypedStatement[]): boolean => findOpenFaults(FAULTS.mend, above).length > 0;
+
 /** Reduces `the crashed leader` to `leader`, and `any 2 nodes` to `2 servers`. */
 const bareSelection = ({ rest }: TypedStatement): string =>
   rest.replace(/\b(the|an?|any|one|random|down|disconnected) +/g, '').replace(/\bnode/, 'server');

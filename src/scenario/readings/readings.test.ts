@@ -55,6 +55,7 @@ partition the leader ⇒ partition leader | rest
 split leader # now ⇒ partition leader | rest # now
 split leader from followers ⇒ partition leader | rest
 isolate n1, n2, n3 from the rest ⇒ partition n1, n2, n3 | rest
+elect s1 ⇒ timeout n1; await leader n1
 election 1000 ⇒ change election 1000..2000
 set election 1s ⇒ change election 1000..2000`),
 )('corrects %s to what it means', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
@@ -101,6 +102,9 @@ sleep 2 ⇒ “wait 2s” + “wait 2ms”
 isolate n4 and n5 ⇒ “partition n4, n5 | rest” + “disconnect n4, n5”
 retry c1 ⇒ retries by itself
 join n6 ⇒ “add n6”
+join s4 as learner ⇒ “add n4”
+read x from node 3 ⇒ “via n3”
+cut n4 <> n5 / isolate n1, n2 from the rest ⇒ “rest” would include
 leave n3 ⇒ “remove n3”`),
 )('offers nothing for %s, and names the choices', (typed, choices) => {
   const { lines, message } = acceptAll(typed);

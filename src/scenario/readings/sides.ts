@@ -1,15 +1,17 @@
 // Judges the corrections that split the network, so that none leaves servers alone that were meant to stay together.
+
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
 import { hasInnerLinks, hasRest, isOneProcess, standsForRest } from '../../model/scenario/commandTargets.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { printCommand } from '../printCommand.ts';
 import { setupCounts } from '../reader.ts';
+import { hasOpenCuts } from './earlierServer.ts';
 import type { Judgement, Proposal } from './proposal.ts';
 
 const printWithRest = (...sides: SelectorList[]): string =>
   printCommand({ type: 'partition', sides: [...sides, [{ kind: 'rest' }]] });
 
-export function judgeSides(command: Command, { typed, setup }: Proposal): Judgement {
+export function judgeSides(command: Command, { typed, above, setup }: Proposal): Judgement {
   switch (command.type) {
     case 'partition':
       return judgePartition(command.sides, setup);
@@ -21,7 +23,8 @@ export function judgeSides(command: Command, { typed, setup }: Proposal): Judgem
     case 'cut':
     case 'link':
       if (!hasInnerLinks(command)) return null;
-      if (command.type === 'link' || !command.both) return { code: 'inner-links' };
+      // A partition would end the earlier cuts.
+      if (command.type === 'link' || !command.both || hasOpenCuts(above)) return { code: 'inner-links' };
       return printWithRest(hasRest(command.from) ? command.to : command.from);
     default:
       return null;

@@ -30,6 +30,7 @@ it.each([
   ['partition n1,n2 n3,n4,n5', 'one side has all servers', 'partition n1, n2 | n3, n4, n5'],
   ['crash leader / partition leader | rest', '“leader” selects nobody', 'await leader; partition leader | rest'],
   ['cut n1, n2, n3 <> rest', 'cuts n1, n2 and n3 off from each other', 'partition n1, n2, n3 | rest'],
+  ['cut n4 <> n5 / cut n1, n2 <> rest', 'cuts n1 and n2 off from each other', 'cut n1, n2 <> n3, n4, n5'],
   ['cut rest > n1, n2', 'cuts n1 and n2 off from each other', 'cut n3, n4, n5 > n1, n2'],
   ['crash n5 / restart any follower', 'n5 is still down', 'restart down'],
   ['crash leader / wait 1s / restart leader', 'restarts n3, which was running. n2 is still down', 'restart down'],
@@ -74,6 +75,12 @@ it.each([
   'crash n5 / by hand / @900 restart leader',
   'disconnect leader / by hand / @260 partition leader | rest',
 ])('%s gets no remark', (lines) => expect(warningsOf(`${START} / ${lines}`)).toEqual([]));
+
+it('remarks on a refused recovery, and on the processes of a job', () => {
+  expect(warningsOf(`${START} / crash n3 / recover n3`).at(-1)).toContain('“restart n3”');
+  const job = 'raft 1 / job wordcount workers 3 input text "a b" / partition w1 | coordinator / end';
+  expect(warningsOf(job)).toEqual([expect.stringContaining('f1, w2 and w3 are on no side')]);
+});
 
 it('a restart in one group says nothing about the crashed servers of another', () => {
   const start = 'raft 1 / shards 4 groups 2 nodes 3 / await leader / crash n1, n4';

@@ -31,11 +31,12 @@ export const commandText = (command: Command): string => wordsOf(command)[0];
 export const commandEventText = (command: Command, target: NodeId | null = null): string =>
   wordsOf(target === null ? command : withTargets(command, [target]))[1];
 
-/** Adds to the words of a partition what they don't say: who is on no side, or that nothing is cut. */
+/** Adds to the words of a partition what they don't say: who isn't on the side named, or that nothing is cut. */
 export function withCaveat(words: string, caveat: PartitionCaveat | undefined): string {
   if (!caveat) return words;
   if (caveat.kind === 'no-cut') return t`${words}, which cuts nothing`;
   const { who, size } = namesOf(caveat.nodes);
+  if (caveat.kind === 'two-sides') return t`${words}, which puts ${who} on only one side`;
   return plural(size, t`${words}, which leaves ${who} alone`, t`${words}, which leaves ${who} each alone`);
 }
 

@@ -76,10 +76,10 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   'late-header': () => t`"raft 1" can only be the first line.`,
   'newer-format': ({ found }) =>
     sentences(
-      t`This scenario uses format ${found}, which is newer than this page. Reload the page, or use format 1.`,
       Number(found) > 2 &&
         Number(found) <= SETUP_OPTIONS.servers.bounds[1] &&
         t`For ${found} servers, write "raft 1", and "nodes ${found}" below it.`,
+      t`This scenario uses format ${found}, which is newer than this page. Reload the page, or use format 1.`,
     ),
   'unknown-format': ({ found }) => t`There is no format "${truncate(found)}". The first line is "raft 1".`,
   'second-scenario': ({ firstLine }) =>

@@ -36,9 +36,9 @@ export function missingMessagePhrase(read: string, rest: string): string | null 
 
 /** Returns the whole refusal of a statement whose first word is ours, but means something else. Otherwise null. */
 export function misusedWordText(statement: string): string | null {
-  const [, word = '', server = ''] = /^(join|leave) +(n\d+)/i.exec(statement) ?? [];
+  const [, word = '', number = ''] = /^(join|leave) +(?:(?:node|server) ?[ns]?|[ns])(\d+)/i.exec(statement) ?? [];
   if (word) {
-    const line = verbatim`${/^j/i.test(word) ? 'add' : 'remove'} ${server}`;
+    const line = verbatim`${/^j/i.test(word) ? 'add' : 'remove'} n${number}`;
     return t`“${word}” is for the groups of a sharded store. For a server of a cluster, write “${line}”.`;
   }
   if (!/^retry(?! +\d)\b/i.test(statement)) return null;
@@ -52,10 +52,14 @@ export function missingPhraseHint(line: string): string | null {
     const example = verbatim`logs 1 1 2 | 1 1 | 1`;
     return t`To start from given logs, write the terms of all servers in one line of the setup: ${example}`;
   }
-  const asked = /\b(?:get|read|put|write|set|append|cas) .* (?:on|at|from) (n\d+|leader|\$\w+)\s*…?$/.exec(code)?.[1];
+  const asked =
+    /\b(?:get|read|put|write|set|append|cas) .* (?:on|at|from) (?:the )?(n\d+|s\d+|(?:node|server) ?\d+|leader|\$\w+)\s*…?$/.exec(
+      code,
+    )?.[1];
   if (asked) {
-    const first = verbatim`to ${asked}`;
-    const only = verbatim`via ${asked}`;
+    const server = asked.replace(/^[a-z ]+(?=\d)/, 'n');
+    const first = verbatim`to ${server}`;
+    const only = verbatim`via ${server}`;
     return t`End a request with “${first}” to ask that server first and follow its redirect, or with “${only}” to ask only that server.`;
   }
   if (!/^\s*([@+]\S+ +)?(await|expect|always|if|committed)\b/i.test(code)) return null;

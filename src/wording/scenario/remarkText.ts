@@ -21,7 +21,7 @@ export function remarkText(remark: Remark): string {
         t`For two sides, write a line such as “${instead}”.`,
       );
     case 'cut-apart':
-      return t`This also cuts ${who} off from each other, because “rest” has all servers here. To keep them together, write “${instead}”.`;
+      return t`This also cuts ${who} off from each other, because here “rest” includes them. To keep them together, write “${instead}”.`;
     case 'still-down': {
       const { who: faulty, size: n } = subjectOf(remark.faulty);
       return sentences(
@@ -43,7 +43,7 @@ export function remarkText(remark: Remark): string {
       return t`“${word}” is a selector of its own, so this also selects ${who}. For only “${others}”, write “${instead}”.`;
     }
     case 'needless-recovery':
-      return t`“recover” replaces the cluster by force, although a majority is running. To bring ${who} back, write “${instead}”.`;
+      return t`“recover” is for replacing a lost cluster by force, but a majority is running. To bring ${who} back, write “${instead}”.`;
   }
 }
 

@@ -88,6 +88,7 @@ it('names the processes of a job that a partition leaves alone', () => {
 it.each([
   ['partition n1, n2', 'which leaves n3, n4 and n5 each alone'],
   ['partition n1, n2 | n3, n4', 'which leaves n5 alone'],
+  ['partition n1, n2 | n2, n3, n4, n5', 'which puts n2 on only one side'],
   ['partition n1,n2 n3,n4,n5', 'which cuts nothing'],
   ['crash leader / partition leader | rest', 'which cuts nothing'],
   ['cut n1, n2 <> rest', 'each of n1 and n2'],
