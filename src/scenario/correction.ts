@@ -49,16 +49,27 @@ export function correctionOf(text: string, error: ScenarioError): Correction | A
 
   const found = search(start, error);
   if (!found) return begunCheck(text, error);
-  const lines = found.text.split('\n');
-  const index = found.line - 1;
-  const reading = judgeReading(lineOf(start), lines[index] ?? '', lines.slice(0, index).join('\n'));
+  const reading = readRepair(start, found);
   if (typeof reading !== 'string') return reading;
   const line = reading.trim();
   const label = !found.option ? line : line === lineOf(start) ? found.option : `${found.option} … ${line}`;
-  return { ...found, text: lines.with(index, reading).join('\n'), label };
+  return {
+    ...found,
+    text: found.text
+      .split('\n')
+      .with(found.line - 1, reading)
+      .join('\n'),
+    label,
+  };
 }
 
-/** Returns the error without the suggestions that don't make its line parse, or that its correction doesn't follow. */
+/** Returns what the repaired line evidently means, or why that isn't evident. */
+function readRepair(typed: Repair, { text, line }: Repair): string | Ambiguity {
+  const lines = text.split('\n');
+  return judgeReading(lineOf(typed), lines[line - 1] ?? '', lines.slice(0, line - 1).join('\n'));
+}
+
+/** Returns the error without the suggestions that don't work as they are, or that its correction doesn't follow. */
 export function withWorkingSuggestions(
   text: string,
   error: ScenarioError,
@@ -66,7 +77,13 @@ export function withWorkingSuggestions(
 ): ScenarioError {
   if (!('meant' in error) || error.code === 'chinese-mark') return error;
   const withWord = (word: string): string => replaced(text, spanOf(text, error), word);
-  const working = error.meant.filter((word) => errorsOf(withWord(word)).every(({ line }) => line !== error.line));
+  const works = (word: string): boolean => {
+    const repair = { text: withWord(word), line: error.line };
+    if (errorsOf(repair.text).some(({ line }) => line === error.line)) return false;
+    const reading = readRepair({ text, line: error.line }, repair);
+    return typeof reading === 'string' && reading.trim() === lineOf(repair);
+  };
+  const working = error.meant.filter(works);
   return { ...error, meant: working.some((word) => withWord(word) === correction?.text) ? working : [] };
 }
 

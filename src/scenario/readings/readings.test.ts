@@ -112,6 +112,12 @@ leave n3 ⇒ “remove n3”`),
   for (const choice of choices.split(' + ')) expect(message).toContain(choice);
 });
 
+it('suggests no other word that would leave servers on no side', () => {
+  const text = `${START}isolate leader`;
+  const read = parse(text);
+  expect(read.ok || adviceOn(text, read.errors)[0]?.message).toMatch(/Did you mean "disconnect"\?$/);
+});
+
 it('names “nodes” for a version that could be a number of servers', () => {
   expect(acceptAll('raft 5', '').message).toContain('"nodes 5"');
   expect(acceptAll('raft 500', '').message).not.toContain('nodes');
