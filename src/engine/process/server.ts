@@ -1,5 +1,6 @@
 // A server hosts a Raft core and a state machine. It carries out the core's output in a safe order: replies wait until the state
 // is persisted.
+
 import { NEVER, type NodeId } from '../../model/base/ids.ts';
 import type { Op } from '../../model/kv/kv.ts';
 import type { ClerkRequest, Envelope } from '../../model/network/message.ts';
@@ -14,6 +15,7 @@ import type { ServerNode } from '../../model/world.ts';
 import { recordCause } from '../base/eventRecorder.ts';
 import { readKv } from '../machine/kv.ts';
 import { mustApplyChangeFirst } from '../raft/election.ts';
+import { newestConfig } from '../raft/etcd.ts';
 import { startTransfer } from '../raft/leadership.ts';
 import { lastIndex } from '../raft/log.ts';
 import { changeMembers } from '../raft/memberChange.ts';
@@ -287,7 +289,7 @@ export function resumeAfterWrite(node: ServerNode, ctx: ProcessContext): void {
   node.disk = startQueuedWrite(node.disk, ctx.now, ctx.now + randomDuration(ctx, 'disk', node.id, node.disk.delay, 1));
   queueSends(ctx, [...done.held]);
   const out = outputFor(node, ctx);
-  handlePersisted(node.raft, out, done.persisted);
+  handlePersisted(node.raft, out, done.persisted, () => wouldLeaveJointForever(node, ctx));
   applyOutput(node, ctx, out);
 }
 
@@ -308,7 +310,7 @@ function applyOutput(node: ServerNode, ctx: ProcessContext, out: RaftOutput): vo
     out.sends = NO_SENDS;
     out.persist = false;
     out.restore = null;
-    handlePersisted(node.raft, out, node.disk.durable);
+    handlePersisted(node.raft, out, node.disk.durable, () => wouldLeaveJointForever(node, ctx));
     if (out.persist || out.sends.length > 0 || node.raft.lastApplied < node.raft.commitIndex) {
       return applyOutput(node, ctx, out);
     }
@@ -316,6 +318,18 @@ function applyOutput(node: ServerNode, ctx: ProcessContext, out: RaftOutput): vo
   updateLeaderContact(node, ctx, out);
   setTimers(node, ctx, out.resetElectionTimer);
   if (node.ownRules !== undefined) dropFailedRule(node, ctx);
+}
+
+/**
+ * Whether ending joint consensus again would keep time from passing. In etcd, a leader stays joint until it applies the
+ * final configuration. With the bug `leave-joint-early`, it appends that entry again after each write, so it must stop
+ * if its writes take no time.
+ */
+function wouldLeaveJointForever({ id, raft, applier, disk }: ServerNode, ctx: ProcessContext): boolean {
+  if (raft.members.outgoing === undefined || newestConfig(raft) === raft.members.index) return false;
+  const mayApply = raft.lastApplied < raft.commitIndex && !applier?.current;
+  const nextWriteEnd = disk.writing?.doneAt ?? ctx.now + randomDuration(ctx, 'disk', id, disk.delay);
+  return !mayApply && nextWriteEnd === ctx.now;
 }
 
 /** Removes a user's rule that has failed. The server uses the paper's rule from then on. */

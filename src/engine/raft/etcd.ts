@@ -77,6 +77,6 @@ export const ETCD_RULES: Rules = {
 };
 
 /** Index of the last configuration in the log, applied or not. */
-function newestConfig(raft: RaftState): LogIndex {
+export function newestConfig(raft: RaftState): LogIndex {
   return latestMembers(raft, []).index;
 }

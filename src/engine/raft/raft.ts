@@ -104,8 +104,16 @@ function isGuarded({ members }: RaftState, { self, options }: RaftOutput): boole
   return options.prevote || options.checkQuorum || members.witnesses?.includes(self) === true;
 }
 
-/** Handles a finished disk write: a candidate counts its own vote, and a leader its own copy of the entries. */
-export function handlePersisted(raft: RaftState, out: RaftOutput, written: PersistentState): void {
+/**
+ * Handles a finished disk write: a candidate counts its own vote, and a leader its own copy of the entries. The leader
+ * then goes on with a membership change, unless `isChangeHeld`, which is asked after the counting.
+ */
+export function handlePersisted(
+  raft: RaftState,
+  out: RaftOutput,
+  written: PersistentState,
+  isChangeHeld?: () => boolean,
+): void {
   const index = lastIndex(written.log);
   // An equal index and term mean an equal prefix (Log Matching). If the log was truncated since, the write doesn't count.
   const known = index <= raft.log.base || termAt(raft.log, index) === lastTerm(written.log);
@@ -113,5 +121,5 @@ export function handlePersisted(raft: RaftState, out: RaftOutput, written: Persi
   if (written.currentTerm !== raft.currentTerm) return;
   if (raft.role.kind === 'candidate' && written.votedFor === out.self) countVote(raft, out, out.self, true);
   if (raft.role.kind === 'leader') advanceCommit(raft, out);
-  completeMemberChange(raft, out);
+  if (!isChangeHeld?.()) completeMemberChange(raft, out);
 }

@@ -144,3 +144,16 @@ it.each([
 ])('%s', (_, script) => {
   expect(scenarioFailures(script)).toEqual([]);
 });
+
+it.each(['', 'disk 5', 'disk 0..1', 'apply 40', 'network labrpc'])(
+  'leave-joint-early gets a verdict under etcd’s rules, with “%s”',
+  (option) => {
+    const script = `profile etcd
+    bug leave-joint-early
+    nodes 3  spares 2  ${option}
+    await applied 1 on 3
+    replace n2, n3 by n4, n5
+    await voters = n1, n4, n5`;
+    expect(scenarioFailures(script)).toEqual([]);
+  },
+);
