@@ -66,7 +66,8 @@ const PATTERNS: readonly LogPattern[] = [
   [regex('ID is starting a new election at term N'), ([self, t]) => ({ kind: 'times-out', self, term: parseTerm(t) })],
   [regex('ID became candidate at term N'), ([self, term]) => ({ kind: 'stands', self, term: parseTerm(term) })],
   [regex('ID became leader at term N'), ([self, term]) => ({ kind: 'leads', self, term: parseTerm(term) })],
-  [regex('ID became (?:follower|pre-candidate) at term'), ([self]) => ({ kind: 'names', self })],
+  [regex('ID became follower at term'), ([self]) => ({ kind: 'names', self, isPreCandidate: false })],
+  [regex('ID became pre-candidate at term'), ([self]) => ({ kind: 'names', self, isPreCandidate: true })],
   [
     regex('ID (?:elected leader|changed leader from ID to) ID at term N'),
     ([self, oldLeader, peer, term]) => ({ kind: 'follows', self, peer, oldLeader, term: parseTerm(term) }),

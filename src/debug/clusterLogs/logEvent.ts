@@ -108,6 +108,8 @@ export interface ParsedLogLine {
   readonly leader?: MemberId | undefined;
   /** Only a leader logs this line. It may come a little after the leader has stepped down. */
   readonly isByLeader?: boolean | undefined;
+  /** True if the writer has become a pre-candidate, and false if it has become a follower. */
+  readonly isPreCandidate?: boolean | undefined;
   readonly refusal?: VoteRefusal | undefined;
   readonly problem?: MemberProblemCode | undefined;
   /** All voters of the writer's configuration. */

@@ -33,7 +33,23 @@ export function splitLogsByMember(files: readonly ClusterLogFile[]): MemberLog[]
     }));
     return [...groupBy(withoutSecondTags(resolved), ({ system, source }) => `${system} ${source}`).values()]
       .flatMap(joinProcesses)
-      .flatMap((stream) => divide(stream, stream.source === '' ? name : stream.source, configured));
+      .flatMap((stream) => divide(stream, stream.source === '' ? name : stream.source, configured))
+      .map((log) => ({ ...log, lines: withoutStaleLeases(log.lines) }));
+  });
+}
+
+/** These lines show that a member is no pre-candidate any more. */
+const ENDS_PRE_VOTE: readonly LogEvent['kind'][] = ['stands', 'leads', 'follows', 'starts'];
+
+/**
+ * Takes the reason from the votes that a pre-candidate refuses for a lease. In old versions of etcd's library, it keeps
+ * the lease of the leader that it has lost, so that is no sign of a leader.
+ */
+function withoutStaleLeases(lines: readonly LogEvent[]): LogEvent[] {
+  let isPreCandidate = false;
+  return lines.map((event) => {
+    isPreCandidate = event.isPreCandidate ?? (isPreCandidate && !ENDS_PRE_VOTE.includes(event.kind));
+    return isPreCandidate && event.refusal === 'has-leader' ? { ...event, refusal: undefined } : event;
   });
 }
 

@@ -369,6 +369,16 @@ describe('the reason', () => {
     ).toBeNull();
   });
 
+  it('isn’t a leader if only a pre-candidate’s lease speaks of one', () => {
+    const becomes = (role: string) => etcd(0, `raft: ${A} became ${role} at term 7`);
+    const standing = [...round(0, []), becomes('pre-candidate')];
+    const status = statusOf([standing, ignores]);
+    expect(status.leadership).toBe('none');
+    expect(status.reason).not.toMatchObject({ refusal: 'has-leader' });
+    for (const end of [becomes('follower'), follows(0, A, C, 7)])
+      expect(statusOf([standing, end, ignores]).leadership).toBe('leader');
+  });
+
   it('isn’t a refused vote if the leader has reached that candidate since', () => {
     const late = raft(0, 'rejecting vote request since we have a leader: from=b:1 leader=a:1');
     expect(statusOf([late]).reason).toMatchObject({ refusal: 'has-leader' });
