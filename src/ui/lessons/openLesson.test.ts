@@ -91,6 +91,16 @@ it('the latest own attempt opens, whatever was answered on links before or after
   await fc.assert(property, { numRuns: 15 });
 });
 
+it('each chapter’s test opens at its own attempt, whichever was answered last', async () => {
+  const other = QUIZ_CHAPTERS.find(({ id }) => id !== 'logs')!;
+  store('logs', SEED, 1, 3);
+  store(other.id, SEED + 1, 1, 1);
+  await openLesson('quiz-logs');
+  expect(shown()).toEqual([SEED, 'score']);
+  await openLesson(quizId(other));
+  expect(shown()[0]).toBe(SEED + 1);
+});
+
 it('without an own attempt, one that skips the first question goes on only while it’s unfinished', async () => {
   store('logs', SEED, 2, 2);
   await openLesson('quiz-logs');
