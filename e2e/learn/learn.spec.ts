@@ -378,3 +378,18 @@ test('a question keeps the word “click” on a touch screen', { tag: '@phone-o
   await expect(textOf(page)).toContainText('Is event = click?', inWords);
   await expect(page.locator('.announcer').first()).toContainText('Is event = click?');
 });
+
+test('the Lessons menu has a tick that was earned since it was last open', async ({ playground, page }) => {
+  await playground.open('#v=1&p=terms');
+  const open = () => page.getByRole('button', { name: /^Lessons/ }).click();
+  const ticks = page.getByRole('menu', { name: 'Lessons' }).getByLabel('Finished');
+  await open();
+  await expect(page.getByRole('menu', { name: 'Lessons' })).toBeVisible();
+  await expect(ticks).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await page.evaluate(() =>
+    localStorage.setItem('raft-playground.lessons', '{"finished":["quiz-logs"],"lesson":"terms","stop":1}'),
+  );
+  await open();
+  await expect(ticks).toHaveCount(1);
+});

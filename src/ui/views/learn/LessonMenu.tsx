@@ -2,7 +2,7 @@
 
 import { MenuButton, MenuGroup, MenuGroupLabel, MenuItem, MenuItemRadio, MenuProvider } from '@ariakit/react';
 import { Check } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { DRAW_LESSON_ID } from '../../../content/drawings.ts';
 import type { Chapter, LearningPath } from '../../../content/lessons/lesson.ts';
 import { MAIN_PATH, PATHS, quizId } from '../../../content/lessons/lessons.ts';
@@ -38,9 +38,11 @@ const selectOpenLessonId = (state: PageState) => (selectIsSheetOpen(state) ? '' 
 /** Starts open, because the menu is loaded lazily on the first click. `children` is the button's content. */
 export default function LessonMenu(props: { readonly className: string; readonly children: ReactNode }) {
   const lesson = usePage(selectOpenLessonId);
+  // Opening the menu renders it again, so that it has the ticks that were earned since.
+  const [isOpen, setOpen] = useState(true);
   const { finished } = readLessonProgress();
   return (
-    <MenuProvider defaultOpen values={{ lesson }} defaultActiveId={lesson}>
+    <MenuProvider open={isOpen} setOpen={setOpen} values={{ lesson }} defaultActiveId={lesson}>
       <MenuButton {...props} />
       <ButtonMenu
         className="lesson-menu more-below"
