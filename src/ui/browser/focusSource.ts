@@ -41,6 +41,9 @@ export const isFocusedByTab = (): boolean => source === 'key' && sourceKey === '
 /** Returns what moved the focus last: the pointer, a key, or Escape. */
 export const focusSource = (): FocusSource => source;
 
+/** Whether the user's last input was Escape. */
+export const isAfterEscape = (): boolean => latest === 'escape';
+
 /** Whether the user's last input was a key. */
 export const isUsingKeys = (): boolean => latest !== null && latest !== 'pointer';
 

@@ -1,7 +1,9 @@
 // The menu that a button opens below itself, for use in Ariakit's `MenuProvider`.
-import { Menu, type MenuProps, useMenuContext } from '@ariakit/react';
-import { useEffect } from 'react';
-import { isUsingKeys } from '../browser/focusSource.ts';
+
+import { Menu, type MenuProps, useMenuContext, useStoreState } from '@ariakit/react';
+import { useContext, useEffect } from 'react';
+import { isAfterEscape, isUsingKeys } from '../browser/focusSource.ts';
+import { InterruptedTypingContext } from './interruptedTyping.ts';
 
 export function ButtonMenu({ className, ...props }: MenuProps) {
   const menu = useMenuContext();
@@ -17,5 +19,19 @@ export function ButtonMenu({ className, ...props }: MenuProps) {
     menu?.hide();
     return false;
   };
-  return <Menu className={`menu ${className}`} gutter={6} portal hideOnEscape={hideOnce} {...props} />;
+  const typing = useContext(InterruptedTypingContext);
+  const isOpen = useStoreState(menu, 'open');
+  useEffect(() => (isOpen ? undefined : typing?.forget()), [isOpen, typing]);
+  /** Ariakit doesn't see that an editor has the focus, because that is inside a shadow root. */
+  const returnsToButton = (): boolean => !document.activeElement?.shadowRoot && (isAfterEscape() || !typing?.resume());
+  return (
+    <Menu
+      className={`menu ${className}`}
+      gutter={6}
+      portal
+      hideOnEscape={hideOnce}
+      autoFocusOnHide={returnsToButton}
+      {...props}
+    />
+  );
 }

@@ -27,6 +27,8 @@ export interface TextPosition {
 /** The methods that the editor exposes through its ref. */
 export interface CodeEditorHandle {
   focus(): void;
+  /** Whether the cursor is in the text. A click on a line's number can focus the editor without that. */
+  hasCursor(): boolean;
   /** Selects a range and scrolls it into view. */
   select(place: TextPosition): void;
   /** Puts the cursor at the end of a line, without taking the focus. */
@@ -139,7 +141,8 @@ export default function CodeEditor(props: Props) {
         keymap.of([{ key: 'Mod-Enter', run }, ...completionKeymap, ...defaultKeymap]),
         latest.current.onHistory ? outerHistory(moveInHistory) : ownHistory(),
         EditorView.scrollMargins.of(() => (language === 'scenario' ? { bottom: NOTE_PX } : null)),
-        lineNumbers(),
+        // A press on a number would take the focus from the text, and the next letters would be the page's shortcuts.
+        lineNumbers({ domEventHandlers: { mousedown: ({ hasFocus }) => hasFocus } }),
         bracketMatching(),
         editorKeys,
         autocompletion({ icons: false }),
@@ -240,6 +243,7 @@ export default function CodeEditor(props: Props) {
     ref,
     () => ({
       focus: () => view.current?.focus(),
+      hasCursor: () => view.current?.hasFocus ?? false,
       select: (place) => {
         const editor = view.current;
         if (!editor) return;

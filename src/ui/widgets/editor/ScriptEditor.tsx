@@ -1,17 +1,18 @@
 // The editor of scenarios and lessons: the text with each line's result, the verdict, and a reference of the language.
 import type { Extension } from '@codemirror/state';
 import { BookOpen } from 'lucide-react';
-import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useMemo, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import type { LineVisit } from '../../../wire/lines.ts';
 import { essentialReference, scenarioReference } from '../../../wording/scenario/reference.ts';
-import { matchesMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import { lineMarks, lineNotes, type Review, TONE_SIGNS, verdictOf } from '../../script/marks.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { Button } from '../Button.tsx';
+import { InterruptedTypingContext } from '../interruptedTyping.ts';
 import CodeEditor, { type CodeEditorHandle, type HistoryText } from './CodeEditor.tsx';
 import { lineResults, setMarks, setNotes } from './lineResults.ts';
+import { useKeptCursor } from './useKeptCursor.ts';
 import { useScriptAnnouncements } from './useScriptAnnouncements.ts';
 import './scriptEditor.css';
 
@@ -76,6 +77,7 @@ export function ScriptEditor(props: Props): ReactNode {
   };
   const words = `${TONE_SIGNS[tone]} ${verdict.text}`.trim();
   const [returns, setReturns] = useState(0);
+  const keptCursor = useKeptCursor(field);
   const root = useScriptAnnouncements({ check, verdict, visit, isVisitChosen, returns, notes: notes ?? [] });
   return (
     <div
@@ -83,10 +85,10 @@ export function ScriptEditor(props: Props): ReactNode {
       ref={root}
       data-at-line={visit?.line || undefined}
       data-chosen={isVisitChosen || undefined}
-      onMouseDownCapture={keepTyping}
+      onMouseDownCapture={keptCursor.onMouseDown}
     >
       <div className="script-tools">
-        {props.tools}
+        <InterruptedTypingContext value={keptCursor}>{props.tools}</InterruptedTypingContext>
         <Button
           className="bare small icon script-help"
           aria-label={t`What you can write`}
@@ -138,16 +140,6 @@ export function ScriptEditor(props: Props): ReactNode {
       </div>
     </div>
   );
-}
-
-/**
- * A click on a button leaves the focus in the text, or the next letters would be taken as the page's shortcuts. A tap takes the
- * focus, so that the keyboard uncovers the picture.
- */
-function keepTyping(press: MouseEvent<HTMLElement>): void {
-  const isTyping = press.currentTarget.querySelector('.code-editor:focus-within') !== null;
-  const isButton = (press.target as Element).closest('button:not([aria-haspopup])') !== null;
-  if (isTyping && isButton && !matchesMedia('(pointer: coarse)')) press.preventDefault();
 }
 
 function Reference(): ReactNode {
