@@ -7,6 +7,7 @@ import { printable } from '../../files/printable.ts';
 import { t } from '../../translations/translate.ts';
 import { session } from '../../ui/app/pageSession.ts';
 import { NO_CONTROL } from '../../ui/browser/keepFocus.ts';
+import { scrollIntoSight } from '../../ui/browser/scrollIntoSight.ts';
 import { Button } from '../../ui/widgets/Button.tsx';
 import { richWith } from '../../ui/widgets/Rich.tsx';
 import { plural } from '../../wording/text/richText.ts';
@@ -85,7 +86,7 @@ export function CodeListing({ problem }: { readonly problem: FindingOrClue }) {
   useEffect(() => {
     // A path opens folded down to its current line. Scrolling to that line could push the sentences out of view.
     if (visit.position === null && visit.code.path) list.current?.scrollTo({ top: 0 });
-    else list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    else scrollIntoSight(list.current?.querySelector('[aria-current]'));
   }, [visit, find]);
   function unfold(): void {
     goTo(0, true);

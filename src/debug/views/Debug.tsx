@@ -6,6 +6,7 @@ import recorder from '../../../recorder/raft-trace.go?url';
 import { t, verbatim } from '../../translations/translate.ts';
 import { openTests } from '../../ui/app/areas.ts';
 import { showDebugStart } from '../../ui/app/debugArea.ts';
+import { moveFocus } from '../../ui/browser/moveFocus.ts';
 import { selectFileProgress } from '../../ui/store/selectors.ts';
 import { usePage } from '../../ui/store/store.ts';
 import { Button, TextButton } from '../../ui/widgets/Button.tsx';
@@ -97,7 +98,7 @@ function LogField() {
       </p>
       {isShown && (
         <textarea
-          ref={focus}
+          ref={moveFocus}
           className="field"
           rows={3}
           aria-label={t`Paste the lines here`}
@@ -108,8 +109,6 @@ function LogField() {
     </>
   );
 }
-
-const focus = (field: HTMLElement | null) => field?.focus();
 
 function ShellCommand({ text }: { readonly text: string }) {
   return (

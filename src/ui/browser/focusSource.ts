@@ -1,5 +1,6 @@
 // How the focus got where it is: by pointer or by keyboard. After a click, Space should play or pause the run, not press the
 // clicked button again. `:focus-visible` can't tell the two apart: it matches as soon as a key is down.
+import { moveFocus } from './moveFocus.ts';
 
 /** `escape`: closing a menu or dialog returned the focus to the button that opened it. */
 type FocusSource = 'pointer' | 'key' | 'escape';
@@ -50,6 +51,6 @@ export const isUsingKeys = (): boolean => latest !== null && latest !== 'pointer
 /** Moves the focus on the user's behalf. One that came by pointer still counts as such. */
 export function passFocus(element: HTMLElement | SVGElement): void {
   const isByPointer = source === 'pointer';
-  element.focus({ preventScroll: isByPointer || element.hasAttribute('data-focus-rest') });
+  moveFocus(element, { preventScroll: isByPointer || element.hasAttribute('data-focus-rest') });
   if (isByPointer) source = 'pointer';
 }

@@ -1,6 +1,8 @@
 // Keeps the focus in the page. When the focused element is removed, disabled, hidden or made inert, browsers drop the focus to
 // <body>, and a keyboard or screen reader user loses their place. A view that knows a better place just focuses it.
+
 import { focusSource, passFocus } from './focusSource.ts';
+import { isFocusOutside } from './moveFocus.ts';
 
 type Focusable = HTMLElement | SVGElement;
 
@@ -130,8 +132,7 @@ export function keepFocus(isPlaying: () => boolean): void {
     frame = 0;
     const focused = trail[0]?.element;
     if (!focused) return;
-    // The page around an iframe keeps its focus.
-    if (window !== window.top && !document.hasFocus()) return follow(null);
+    if (isFocusOutside()) return follow(null);
     const { activeElement, body } = document;
     if (activeElement !== focused && activeElement !== body) return follow(activeElement as Focusable | null);
     if (!isUsable(focused)) refocus(trail, focusSource() !== 'pointer' && !isPlaying());

@@ -1,5 +1,7 @@
 // Scrolls new content into view, because on a small screen it often appears below the visible area.
+
 import { type RefObject, useEffect, useRef } from 'react';
+import { scrollIntoSight } from './scrollIntoSight.ts';
 
 /** Returns a ref for a container. Its last child is scrolled into view whenever `trigger` changes, but not on mount. */
 export function useScrollToNewest<E extends HTMLElement>(trigger: unknown): RefObject<E | null> {
@@ -8,7 +10,7 @@ export function useScrollToNewest<E extends HTMLElement>(trigger: unknown): RefO
   useEffect(() => {
     if (known.current === trigger) return;
     known.current = trigger;
-    ref.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    scrollIntoSight(ref.current?.lastElementChild);
   }, [trigger]);
   return ref;
 }

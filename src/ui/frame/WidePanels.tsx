@@ -3,6 +3,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from 'react-resizable-panels';
 import { t } from '../../translations/translate.ts';
+import { isGuest } from '../browser/guest.ts';
+import { useMedia } from '../browser/useMedia.ts';
 import { PictureText, Stage, ViewSlot } from '../lazy/LazyViews.tsx';
 import { selectHasProblem } from '../store/problem.ts';
 import { panelLayoutStorage } from '../store/saved/preferences.ts';
@@ -68,8 +70,10 @@ function StageAndView({ id, hasProblem }: { readonly id: string; readonly hasPro
   const share = saved.defaultLayout?.tabs ?? defaultShare;
   const group = useGroupRef();
   useEffect(() => void group.current?.setLayout({ stage: 100 - share, tabs: share }), [group, share]);
+  // In an embed, a finger that moves up or down scrolls the surrounding page, and must not also drag the separator.
+  const isSwiped = useMedia('(pointer: coarse)') && isGuest();
   return (
-    <Group orientation="vertical" disabled={large !== null} groupRef={group} {...saved}>
+    <Group orientation="vertical" disabled={large !== null || isSwiped} groupRef={group} {...saved}>
       <Panel id="stage" minSize="30%">
         <Pane id="stage" foot={large === 'stage' && <Notices />}>
           <ViewSlot name={t`The stage`} view={Stage} />

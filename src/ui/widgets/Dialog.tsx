@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { t } from '../../translations/translate.ts';
 import { LiveRegion } from '../announcer/LiveRegion.tsx';
 import { isComposing } from '../browser/isComposing.ts';
+import { isFocusOutside } from '../browser/moveFocus.ts';
 import { Button } from './Button.tsx';
 
 /** Opens when mounted, and calls `onClose` on every way of closing. `foot` holds the buttons. */
@@ -21,7 +22,11 @@ export function Dialog(props: {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const dialog = ref.current;
-    if (dialog && !dialog.open) dialog.showModal();
+    if (!dialog || dialog.open) return;
+    // A link can open a dialog in an iframe. An inert one doesn't take the focus from the surrounding page.
+    dialog.inert = isFocusOutside();
+    dialog.showModal();
+    dialog.inert = false;
   }, []);
   // Call `onClose` now. The browser's close event comes a frame later, and keys pressed before it belong to the page.
   const close = () => {

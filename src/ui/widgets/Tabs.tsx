@@ -1,6 +1,8 @@
 // A row of tabs above one panel, with the standard keys: arrows, Home and End.
+
 import { type KeyboardEvent as ReactKeyboardEvent, type ReactNode, useLayoutEffect } from 'react';
 import { t, type Untranslated } from '../../translations/translate.ts';
+import { scrollIntoSight } from '../browser/scrollIntoSight.ts';
 import { useSize } from '../browser/useSize.ts';
 
 export interface TabItem<Id extends string> {
@@ -38,7 +40,7 @@ export function Tabs<Id extends string>(props: {
   // On a phone the row is longer than the screen is wide, and a tab may be opened by something else than a finger on it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a phone that is turned has less room, or more, and other runs have other tabs
   useLayoutEffect(() => {
-    document.getElementById(`tab-${open}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    scrollIntoSight(document.getElementById(`tab-${open}`), { inline: 'center' });
   }, [open, width, all]);
 
   return (

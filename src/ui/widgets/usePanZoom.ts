@@ -1,7 +1,9 @@
 // Pans and zooms a time axis by wheel, drag and pinch. d3-zoom recognizes the gestures, and the view keeps its window.
+
 import { pointers, select } from 'd3-selection';
 import { type D3ZoomEvent, zoom, zoomIdentity } from 'd3-zoom';
 import { type RefObject, useEffect, useRef } from 'react';
+import { hasMovedSideways, isGuest } from '../browser/guest.ts';
 import { type TimeWindow, timeScale } from '../figures/timeWindow.ts';
 
 interface PanZoomOptions {
@@ -25,6 +27,10 @@ function sidewaysPx({ shiftKey, deltaX, deltaY }: WheelEvent): number {
   return Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : 0;
 }
 
+/** In an embed, as in an embedded map, the plain wheel scrolls the surrounding page, and only Ctrl or ⌘ makes it zoom. */
+const isZooming = (event: WheelEvent): boolean =>
+  sidewaysPx(event) === 0 && (!isGuest() || event.ctrlKey || event.metaKey);
+
 export function usePanZoom(ref: RefObject<HTMLElement | null>, options: PanZoomOptions): void {
   const latest = useRef(options);
   latest.current = options;
@@ -42,8 +48,8 @@ export function usePanZoom(ref: RefObject<HTMLElement | null>, options: PanZoomO
     const behavior = zoom<HTMLElement, unknown>()
       .clickDistance(MAX_CLICK_MOVE_PX)
       .filter((event: MouseEvent | TouchEvent) => {
-        if (event instanceof WheelEvent) return sidewaysPx(event) === 0;
-        if ('touches' in event) return latest.current.dragPans || event.touches.length > 1;
+        if (event instanceof WheelEvent) return isZooming(event);
+        if ('touches' in event) return (latest.current.dragPans && !isGuest()) || event.touches.length > 1;
         return latest.current.dragPans && event.button === 0;
       })
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
@@ -64,10 +70,29 @@ export function usePanZoom(ref: RefObject<HTMLElement | null>, options: PanZoomO
 
     // d3-zoom doesn't pan by wheel. It stops the wheel events that it uses, so only the others arrive here.
     const panByWheel = (event: WheelEvent) => {
+      if (sidewaysPx(event) === 0) return;
       event.preventDefault();
       panBy(sidewaysPx(event));
     };
-    selection.call(behavior).on('dblclick.zoom', null).on('wheel.pan', panByWheel, { passive: false });
+
+    // d3-zoom would keep a finger from scrolling an embed's page. So it gets only pinches there, and a sideways drag pans here.
+    let drag: { readonly last: PointerEvent; readonly isPanning: boolean } | null = null;
+    const beginDrag = (event: PointerEvent): void => {
+      const { dragPans, isVertical } = latest.current;
+      const pans = dragPans && !isVertical && event.pointerType === 'touch' && event.isPrimary && isGuest();
+      drag = pans ? { last: event, isPanning: false } : null;
+    };
+    const panByFinger = (event: PointerEvent): void => {
+      if (event.pointerId !== drag?.last.pointerId || !(drag.isPanning || hasMovedSideways(drag.last, event))) return;
+      panBy(drag.last.clientX - event.clientX);
+      drag = { last: event, isPanning: true };
+    };
+    selection
+      .call(behavior)
+      .on('dblclick.zoom', null)
+      .on('wheel.pan', panByWheel, { passive: false })
+      .on('pointerdown.pan', beginDrag)
+      .on('pointermove.pan', panByFinger);
     return () => void selection.on('.zoom .pan', null);
   }, [ref]);
 }

@@ -3,6 +3,7 @@
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { scrollIntoSight } from '../../../ui/browser/scrollIntoSight.ts';
 import { Button } from '../../../ui/widgets/Button.tsx';
 import { count } from '../../../wording/text/richText.ts';
 import {
@@ -68,7 +69,7 @@ function Election({ cluster, election, isOpen, toggle }: ElectionProps) {
   const nameOf = memberNameLookup(cluster);
   const item = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    if (isOpen) item.current?.scrollIntoView({ block: 'nearest' });
+    if (isOpen) scrollIntoSight(item.current);
   }, [isOpen]);
   const anyTime = election.time ?? cluster.elections.find(({ time }) => time)?.time;
   return (

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { scrollIntoSight } from '../../../ui/browser/scrollIntoSight.ts';
 import { TextButton } from '../../../ui/widgets/Button.tsx';
 import { recordings } from '../../page/openRecording.ts';
 import { logMessageText, memberNameLookup } from '../electionTexts.ts';
@@ -24,7 +25,7 @@ function Line({ cluster, shown }: { readonly cluster: LoggedCluster; readonly sh
   const [excerpt, setExcerpt] = useState<LogExcerpt | null>(null);
   const item = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (excerpt) item.current?.scrollIntoView({ block: 'nearest' });
+    if (excerpt) scrollIntoSight(item.current);
   }, [excerpt]);
   const toggle = async () =>
     setExcerpt(excerpt ? null : ((await recordings.logExcerpt(file, line)) ?? { first: line, lines: [text] }));

@@ -20,6 +20,7 @@ import { showArea } from '../../store/view.ts';
 import { session } from '../pageSession.ts';
 import { MAX_LINK_STEPS, openLink } from '../permalink.ts';
 import { type DeckEvent, isAtEdge, watchDeckKeys } from './deck.ts';
+import { watchSliderSwipes } from './sliderSwipes.ts';
 
 const integerUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
 
@@ -64,6 +65,7 @@ function receive(command: v.InferOutput<typeof EmbedCommand>): void {
   if (command.raft === 'deck') {
     if (lastInDeck === null) clipPlayer.putOnSlide();
     lastInDeck ??= Promise.resolve();
+    document.documentElement.toggleAttribute('data-in-deck', true);
     post({ raft: 'deck' });
   } else if (lastInDeck && (raft === 'next' || raft === 'back')) {
     // A second press waits for the first, or it could run past the end into another lesson.
@@ -80,6 +82,7 @@ function receive(command: v.InferOutput<typeof EmbedCommand>): void {
 export function prepareFrame(): void {
   // This must listen before the page's own keys do, which start with the first run.
   watchDeckKeys(() => lastInDeck !== null, post);
+  watchSliderSwipes();
   showArea('learn');
 }
 

@@ -8,6 +8,7 @@ import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
@@ -67,7 +68,7 @@ function Exercises() {
               onClick={() => {
                 openExercise(rule);
                 // On a phone, the exercise is below the list, so scroll to the exercise.
-                requestAnimationFrame(() => document.querySelector('.task')?.scrollIntoView());
+                requestAnimationFrame(() => scrollIntoSight(document.querySelector('.task'), { block: 'start' }));
               }}
             >
               <span>{t(OWN_RULE_TITLES[rule])}</span>

@@ -17,6 +17,7 @@ import { useAnnouncement } from '../../announcer/announce.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { AnswerLinks, AnswerText } from '../../answers/AnswerParts.tsx';
 import { useAnswer } from '../../answers/loadAnswer.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { type ChartState, chartRuns } from '../../sideRuns/chartRuns.ts';
 import { replaceUrlFragment } from '../../store/saved/storage.ts';
 import { selectOpenSheet } from '../../store/selectors.ts';
@@ -65,7 +66,7 @@ export function OpenChart({ sheet, answer }: { readonly sheet: ChartSheet; reado
   const pick = (name: DotName) => {
     setSheet({ ...sheet, picked: name });
     // On a narrow screen, the picked run is below the chart.
-    requestAnimationFrame(() => side.current?.querySelector('.chart-picked')?.scrollIntoView({ block: 'nearest' }));
+    requestAnimationFrame(() => scrollIntoSight(side.current?.querySelector('.chart-picked')));
   };
   return (
     <main className="page-main chart" data-status={state.status} data-question={sheet.question}>

@@ -1,4 +1,5 @@
 // A dialog that shows the current run beside the same run without bugs, and their first difference.
+
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Tick } from '../../../model/base/ids.ts';
@@ -13,6 +14,7 @@ import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { secondsText, sentences, toPlainText } from '../../../wording/text/richText.ts';
 import { useAnnouncedContent } from '../../announcer/useAnnouncedContent.ts';
 import { session } from '../../app/pageSession.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import { createComparison } from '../../sideRuns/comparison.ts';
 import { selectScenario, withUserCommands } from '../../store/selectors.ts';
 import { pageStore, usePage } from '../../store/store.ts';
@@ -26,8 +28,6 @@ import { ComparedStages, ComparisonPlayer } from './ComparedRuns.tsx';
 const SEARCH_LIMIT_MS = 60_000;
 
 const comparison = createComparison(() => pageStore.getState().speed);
-
-const focus = (button: HTMLElement | null) => button?.focus();
 
 export default function Compare() {
   const { state, difference, problem } = useStore(comparison.store);
@@ -45,7 +45,7 @@ export default function Compare() {
       title={t`Compare without bugs`}
       className="compare"
       onClose={() => openDialog(null)}
-      foot={found && <ComparisonPlayer comparison={comparison} playButton={focus} />}
+      foot={found && <ComparisonPlayer comparison={comparison} playButton={moveFocus} />}
     >
       {found ? (
         <FirstDifference difference={found} rules={rules} />

@@ -1,4 +1,4 @@
-// Scrolls a sheet's column of text. `scrollIntoView` would also scroll a page that embeds the sheet.
+// Scrolls a sheet's column of text. Unlike `scrollIntoSight`, it never scrolls the drawing away on a phone.
 
 /** Brings a part of the column into view, with its beginning if it's too high. `marginPx` stays free below it. */
 export function scrollInColumn(part: HTMLElement | null, marginPx = 0): void {

@@ -13,6 +13,7 @@ import { shortcutText } from '../../actions/shortcutText.ts';
 import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
@@ -86,7 +87,7 @@ export default function PlayScript(): ReactNode {
   // "Expect this" closes the panel that had the focus.
   const addedChecks = usePage(selectAddedChecks);
   useEffect(() => {
-    if (addedChecks > 0 && document.activeElement?.matches(NO_CONTROL)) nextButton.current?.focus();
+    if (addedChecks > 0 && document.activeElement?.matches(NO_CONTROL)) moveFocus(nextButton.current);
   }, [addedChecks]);
 
   // The page's own shortcuts don't reach into a text field.

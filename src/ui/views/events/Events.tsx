@@ -12,6 +12,7 @@ import { correctDecisionText } from '../../../wording/events/wrongDecision.ts';
 import { noBreakBeforeUnits } from '../../../wording/text/amounts.ts';
 import { secondsText, spanText, type TextSpan } from '../../../wording/text/richText.ts';
 import { explainEvent } from '../../actions/inspect.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { translateAttribute } from '../../browser/translateAttribute.ts';
 import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { selectEvents, selectIsResting, selectMarkedEvent, selectScenario } from '../../store/selectors.ts';
@@ -177,7 +178,7 @@ const ListRow = memo(function ListRow(props: {
 });
 
 function scrollToRow(part: HTMLElement | null): void {
-  part?.closest('.event')?.scrollIntoView({ block: 'nearest' });
+  scrollIntoSight(part?.closest('.event'));
 }
 
 const EventRow = memo(function EventRow(props: {

@@ -1,4 +1,5 @@
 // Loads the open answer, and plays its clip.
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Answer, AnswerClip } from '../../../faq/answer.ts';
@@ -7,6 +8,7 @@ import { clipPlayer, clipStore, playbackStore } from '../../answers/clipPlayer.t
 import { useAnswer } from '../../answers/loadAnswer.ts';
 import { endOf } from '../../answers/schedule.ts';
 import { backgroundEngine } from '../../app/pageSession.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import { prefersReducedMotion } from '../../browser/useMedia.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { hasEarlierHistoryEntry } from '../../store/saved/storage.ts';
@@ -73,7 +75,8 @@ function useClip(clip: AnswerClip | null): string | null {
   return problem;
 }
 
-const focus = (selector: string): void => document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+const focus = (selector: string): void =>
+  moveFocus(document.querySelector<HTMLElement>(selector), { preventScroll: true });
 
 /** A screen reader reads the answer. After Back, the focus returns to the search, where the reader came from. */
 function focusAnswer(): () => void {

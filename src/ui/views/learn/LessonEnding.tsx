@@ -1,4 +1,5 @@
 // The screen after a lesson's last step: a quiz score, the end of a learning path, or the end of a custom lesson.
+
 import { ArrowLeft, ArrowRight, Check, Ellipsis, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { LearningPath } from '../../../content/lessons/lesson.ts';
@@ -14,6 +15,7 @@ import { useAnnouncement } from '../../announcer/announce.ts';
 import { openArea } from '../../app/areas.ts';
 import { FIRST_LESSON } from '../../app/firstScenario.ts';
 import { goOnInPlay } from '../../app/goOnInPlay.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import {
   countDone,
   isHomework,
@@ -289,10 +291,7 @@ function Frame({ kind, headline, buttons, children }: FrameProps) {
   const [firstHeadline] = useState(headline);
   useAnnouncement(headline !== firstHeadline && headline);
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    // The page around an iframe keeps its focus.
-    if (window === window.top || document.hasFocus()) heading.current?.focus();
-  }, []);
+  useEffect(() => moveFocus(heading.current), []);
   return (
     <>
       <div className="lesson-body more-below ending">

@@ -10,6 +10,7 @@ import { t } from '../../../translations/translate.ts';
 import { briefMessageText, MOVE_LABELS } from '../../../wording/puzzle/puzzleTexts.ts';
 import { opText } from '../../../wording/text/op.ts';
 import { focusSource } from '../../browser/focusSource.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { makeMove } from '../../lessons/puzzleControl.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { MessageList } from '../../widgets/MessageList.tsx';
@@ -24,7 +25,7 @@ export function PuzzleMoves({ world, puzzle }: { readonly world: World; readonly
       return;
     const sent = world.bus.filter(({ sentAt }) => sentAt === world.now).length;
     const rows = [...(network.current?.querySelectorAll('li') ?? [])].slice(0, sent);
-    for (const row of rows.reverse()) row.scrollIntoView({ block: 'nearest' });
+    for (const row of rows.reverse()) scrollIntoSight(row);
   }, [world]);
   return (
     <>

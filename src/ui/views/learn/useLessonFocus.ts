@@ -1,7 +1,9 @@
 // Leads the keyboard through a lesson: from a question to its choices, and from an answer or a reached goal to Continue.
+
 import { useEffect, useLayoutEffect } from 'react';
 import { focusSource, isUsingKeys } from '../../browser/focusSource.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
@@ -47,7 +49,7 @@ function lead(): void {
   const target = find('.lesson [data-focus-home]');
   if (!target || target === document.activeElement) return;
   const { top, bottom } = target.getBoundingClientRect();
-  target.focus({ preventScroll: bottom > 0 && top < innerHeight });
+  moveFocus(target, { preventScroll: bottom > 0 && top < innerHeight });
 }
 
 /** The focus stays where a reader has put it for something else, such as Back, the dots or the logs. */

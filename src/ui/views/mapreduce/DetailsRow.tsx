@@ -1,8 +1,10 @@
 // An opened row of a job's table: the attempts of its tasks, and its files with their first records.
+
 import { Fragment, type ReactNode } from 'react';
 import type { StoredFile } from '../../../model/jobs/jobFiles.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { attemptText } from './attemptBars.ts';
 import { FollowButton } from './DataCells.tsx';
 import { listRecords } from './fileRecords.ts';
@@ -31,7 +33,7 @@ interface Props extends RowFiles {
 
 const [RECORDS_OF_ONE_FILE, RECORDS_OF_EACH_FILE] = [30, 8];
 
-const bringIntoSight = (row: HTMLElement | null): void => void row?.scrollIntoView({ block: 'nearest' });
+const bringIntoSight = (row: HTMLElement | null): void => scrollIntoSight(row);
 
 export function DetailsRow({ opened, tasks, files, nameOf, span, onFollow, children }: Props): ReactNode {
   const listed = [...files.entries()].filter(([n]) => opened === 'all' || (n >= opened.from && n < opened.to));

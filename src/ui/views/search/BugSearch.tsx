@@ -1,4 +1,5 @@
 // The bug search: a form for what to search, the progress, and a card for each failure found.
+
 import { useEffect, useRef, useState } from 'react';
 import { JOB_BUG_IDS } from '../../../model/jobs/mapreduce.ts';
 import { CLERK_HANDOVER_BUGS, MEMBERSHIP_BUGS, SHARD_BUGS } from '../../../model/scenario/bugGroups.ts';
@@ -16,6 +17,7 @@ import { foundRunDetail, foundRunTitle } from '../../../wording/search/foundRun.
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { playScenarioText } from '../../app/playScenarioText.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import {
   linkToFoundRun,
   type BugSearchState as Search,
@@ -64,7 +66,7 @@ export default function BugSearch() {
   const results = useRef<HTMLUListElement>(null);
   const hasFound = search.found.length > 0;
   useEffect(() => {
-    if (hasFound) results.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+    if (hasFound) scrollIntoSight(results.current?.firstElementChild);
   }, [hasFound]);
   const world = usePage(selectWorld);
   const setup = world ? runningSetup(world) : scenario.setup;

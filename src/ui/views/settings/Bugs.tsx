@@ -9,6 +9,7 @@ import { t } from '../../../translations/translate.ts';
 import type { RealBugReport } from '../../../wording/bugs/bugReports.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
 import { session } from '../../app/pageSession.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { rich } from '../../widgets/Rich.tsx';
@@ -64,7 +65,7 @@ function BugDetails(props: { readonly bug: BugId; readonly setup: Setup; readonl
   const [node, setNode] = useState('*');
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    box.current?.scrollIntoView({ block: 'nearest' });
+    scrollIntoSight(box.current);
   }, []);
   const isOfJob = JOB_BUG_IDS.some((id) => id === bug);
   const show = () => {

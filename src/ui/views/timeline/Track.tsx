@@ -4,6 +4,7 @@ import { type PointerEvent as ReactPointerEvent, useMemo, useRef, useState } fro
 import { useStore } from 'zustand';
 import { t } from '../../../translations/translate.ts';
 import { session } from '../../app/pageSession.ts';
+import { hasMovedSideways, mayScrollPage } from '../../browser/guest.ts';
 import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import type { Point } from '../../figures/geometry.ts';
 import { rulerMarks, timeScale } from '../../figures/timeWindow.ts';
@@ -112,27 +113,47 @@ export function Track() {
   // Computed on every render, because the time axis can change under a pointer that doesn't move.
   const pointed = place && whatIsAt(place);
 
+  /** A finger's press in an embed. It seeks only once it's a tap or a sideways drag, because it may be a swipe. */
+  const undecided = useRef<{ readonly press: PointerEvent; readonly point: HoverInfo } | null>(null);
+
+  const goTo = ({ branch, mark, tick }: HoverInfo): void => {
+    if (branch) return void session.switchBranch(branch.id, { tick: branch.to });
+    void session.seek(mark && mark.step >= 0 ? { step: mark.step } : { tick: Math.round(mark?.at ?? tick) });
+  };
+
   const begin = (pointer: ReactPointerEvent<HTMLElement>) => {
     if (pointer.button !== 0 || width === 0) return;
     // A second finger starts a pinch, which ends the drag.
-    if (!pointer.isPrimary) return setDragged(null);
+    if (!pointer.isPrimary) return endDrag();
     pointer.currentTarget.setPointerCapture(pointer.pointerId);
     const at = placeOf(pointer);
     const point = whatIsAt(at);
     setPlace(at);
-    if (point.branch) return void session.switchBranch(point.branch.id, { tick: point.branch.to });
-    setDragged(point.tick);
-    const isKnown = point.mark && point.mark.step >= 0;
-    void session.seek(isKnown ? { step: point.mark.step } : { tick: Math.round(point.mark?.at ?? point.tick) });
+    undecided.current = mayScrollPage(pointer) ? { press: pointer.nativeEvent, point } : null;
+    if (undecided.current) return;
+    if (!point.branch) setDragged(point.tick);
+    goTo(point);
   };
 
   const move = (pointer: ReactPointerEvent<HTMLElement>) => {
     const at = placeOf(pointer);
     const point = whatIsAt(at);
     setPlace(at);
-    if (!pointer.currentTarget.hasPointerCapture(pointer.pointerId) || dragged === null) return;
+    const beginsDrag = undecided.current !== null && hasMovedSideways(undecided.current.press, pointer);
+    if (!pointer.currentTarget.hasPointerCapture(pointer.pointerId) || (dragged === null && !beginsDrag)) return;
+    undecided.current = null;
     setDragged(point.tick);
     void session.seek({ tick: Math.round(point.tick) });
+  };
+
+  function endDrag(): void {
+    undecided.current = null;
+    setDragged(null);
+  }
+
+  const release = (): void => {
+    if (undecided.current) goTo(undecided.current.point);
+    endDrag();
   };
 
   usePanZoom(container, { window, length: width * unit, isVertical: false, dragPans: false, zoom, pan });
@@ -148,8 +169,8 @@ export function Track() {
         style={{ height: `${TRACK_ROWS.height / 16}rem` }}
         onPointerDown={begin}
         onPointerMove={move}
-        onPointerUp={() => setDragged(null)}
-        onPointerCancel={() => setDragged(null)}
+        onPointerUp={release}
+        onPointerCancel={endDrag}
         onPointerLeave={() => setPlace(null)}
         onDoubleClick={showAll}
       >

@@ -11,6 +11,7 @@ import { durationText } from '../../../wording/text/amounts.ts';
 import { messageText } from '../../../wording/text/message.ts';
 import { closeWhy, explainEvent, leaveWhy } from '../../actions/inspect.ts';
 import { session } from '../../app/pageSession.ts';
+import { moveFocus } from '../../browser/moveFocus.ts';
 import { useMedia } from '../../browser/useMedia.ts';
 import { selectArea, selectIsRecording, selectSelection, selectStep } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
@@ -50,7 +51,7 @@ export default function Why({ stepPanel, foot }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useOpenQuestion(asked);
   useLayoutEffect(() => {
-    if (question) heading.current?.focus();
+    if (question) moveFocus(heading.current);
   }, [question]);
   if (!question) return null;
   const ask = (lost?: MessageId) => setSelection({ kind: 'event', ref: question.ref, ...(lost && { lost }) });
@@ -216,7 +217,7 @@ function useOpenQuestion(question: Question | null): void {
     const opener = document.activeElement;
     return () => {
       answerStore.setState(NO_ANSWER);
-      if (opener instanceof HTMLElement) opener.focus();
+      if (opener instanceof HTMLElement) moveFocus(opener);
     };
   }, []);
 }

@@ -11,6 +11,7 @@ import { secondsText } from '../../../wording/text/richText.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import { EDIT_RULE_ACTION } from '../../actions/pageActions.ts';
 import { session } from '../../app/pageSession.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { selectArea, selectEvents } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
@@ -45,7 +46,7 @@ export default function Figure2() {
   const isPlay = usePage(selectArea) === 'play';
   useEffect(() => {
     if (!last) return;
-    list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    scrollIntoSight(list.current?.querySelector('[aria-current]'));
   }, [last]);
   return (
     <div className="figure2" ref={list}>

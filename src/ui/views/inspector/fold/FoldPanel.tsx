@@ -1,9 +1,11 @@
 // The inspector panel for a fold: the list of its entries, or one of them with the way back.
+
 import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { LogIndex } from '../../../../model/base/ids.ts';
 import type { World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
+import { moveFocus } from '../../../browser/moveFocus.ts';
 import type { Fold } from '../../../store/store.ts';
 import { setSelection } from '../../../store/view.ts';
 import { PanelHeader } from '../Facts.tsx';
@@ -28,7 +30,7 @@ export default function FoldPanel({ fold: { node, first, last }, world, picked, 
   const back = useRef<HTMLButtonElement>(null);
   // The list has gone, and the focus with it.
   useEffect(() => {
-    if (picked !== null && document.hasFocus()) back.current?.focus();
+    if (picked !== null && document.hasFocus()) moveFocus(back.current);
   }, [picked]);
   const title = t`Entries ${first} to ${last}`;
 

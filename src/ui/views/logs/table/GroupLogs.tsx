@@ -1,4 +1,5 @@
 // The logs of a sharded store: one row for each group, which opens to its servers and their stores.
+
 import { ChevronRight } from 'lucide-react';
 import { memo, type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { LogIndex } from '../../../../model/base/ids.ts';
@@ -9,6 +10,7 @@ import { representativeOf } from '../../../../model/raft/group.ts';
 import type { ServerNode, World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
 import { activeShardMoves } from '../../../../wording/shards/shardSummary.ts';
+import { scrollIntoSight } from '../../../browser/scrollIntoSight.ts';
 import { selectProblemNodes } from '../../../store/problem.ts';
 import { selectSelection } from '../../../store/selectors.ts';
 import { usePage } from '../../../store/store.ts';
@@ -74,7 +76,7 @@ const GroupRow = memo(function GroupRow({ world, group, name, servers, room, mov
     if (needsServers) setChoice((old) => old || null);
   }, [needsServers]);
   useLayoutEffect(() => {
-    if (isOpen) section.current?.scrollIntoView({ block: 'nearest' });
+    if (isOpen) scrollIntoSight(section.current);
   }, [isOpen]);
   const numbered = move?.steps.flatMap(({ group: own, index }, i) =>
     own === group && index !== null ? { index, number: i + 1 } : [],

@@ -1,12 +1,14 @@
 // Play's table for the servers of one group: an index axis, and a row for each with its snapshot, entries and store.
 // biome-ignore-all lint/a11y/useSemanticElements: the cells are placed on an axis, which those of a <table> cannot be
 // biome-ignore-all lint/a11y/useFocusableInteractive: only the entries take the focus
+
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { GroupId, LogIndex } from '../../../../model/base/ids.ts';
 import { groupStores } from '../../../../model/kv/stores.ts';
 import type { ServerNode, World } from '../../../../model/world.ts';
 import { t } from '../../../../translations/translate.ts';
+import { scrollIntoSight } from '../../../browser/scrollIntoSight.ts';
 import { rootFontScale, useSize } from '../../../browser/useSize.ts';
 import { selectKeepsSessions } from '../../../store/keepsSessions.ts';
 import { selectReplacedEntries } from '../../../store/replacedEntries.ts';
@@ -142,8 +144,7 @@ export function LogTable({
   // A link can select a part of a row that is below the pane's edge.
   const owner = selection && 'node' in selection ? selection.node : null;
   useLayoutEffect(() => {
-    if (inner.height > 0)
-      scroller.current?.querySelector(`[data-row="${owner}"] .log-server`)?.scrollIntoView({ block: 'nearest' });
+    if (inner.height > 0) scrollIntoSight(scroller.current?.querySelector(`[data-row="${owner}"] .log-server`));
   }, [scroller, owner, inner.height]);
 
   /** Focuses an entry, or the fold that has it. */
