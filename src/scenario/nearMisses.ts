@@ -91,7 +91,7 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`drop (?:all |messages )+(?:from )?(SERVER) ?> ?(SERVER)`, 'cut $1 > $2'],
   // `next` acts on one message, so a plural or several receivers mean something else.
   [
-    phrase`(drop|delay|deliver|duplicate) (AppendEntries|\w+(?<!s)) (?:from )?(SERVER ?> ?(?!followers|servers|all|rest)\S+(?: \d.*)?)`,
+    phrase`(drop|delay|deliver|duplicate) (AppendEntries|\w+(?<!s)) (?:from )?(SERVER ?> ?(?!followers|servers|all|rest)(?:any )?[\w$]+(?: \d.*)?)`,
     '$1 next $2 $3',
   ],
   [phrase`(?:delay|latency|slow) (SERVER ?<?> ?SERVER) (?:by )?(\d.*)`, 'link $1 latency $2'],

@@ -3,7 +3,13 @@ import type { NodeId } from '../../model/base/ids.ts';
 import type { EventOf } from '../../model/event.ts';
 import { hasRunningMajority, isRemovedAndDown } from '../../model/raft/group.ts';
 import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
-import { commandSelections, hasRest, isOneProcess, standsForRest } from '../../model/scenario/commandTargets.ts';
+import {
+  type CutCommand,
+  commandSelections,
+  hasRest,
+  isOneProcess,
+  standsForRest,
+} from '../../model/scenario/commandTargets.ts';
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import type { Remark } from '../../model/scenario/lineRemark.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
@@ -15,7 +21,6 @@ import { resolvePartitionSides, resolveSelection, type SelectorScope } from '../
 import { dependsOnPlace, named } from '../world/settledCommand.ts';
 
 type Performed = EventOf<'CommandPerformed'>;
-type CutCommand = Extract<Command, { readonly type: 'cut' | 'mend' }>;
 
 const REST: SelectorList = [{ kind: 'rest' }];
 
@@ -86,7 +91,8 @@ function judgePartition(sides: readonly SelectorList[], { caveat }: Performed, s
   const nodes = caveat?.kind === 'no-side' ? caveat.nodes.filter((id) => known.some((node) => node.id === id)) : [];
   if (nodes.length < 2) return null;
   const [from, to] = sides;
-  const isLink = from && to && sides.length === 2 && sides.every(isOneProcess);
+  const hasHost = resolveSelection(scope, sides.flat()).some((id) => resolveSelection(scope, REST).includes(id));
+  const isLink = from && to && sides.length === 2 && sides.every(isOneProcess) && hasHost;
   const kept = sides.length > 1 && standsForRest(sides.at(-1) ?? []) ? sides.slice(0, -1) : sides;
   const cut = isLink ? printCommand({ type: 'cut', from, to, both: true }) : null;
   return { code: 'no-side', nodes, cut, instead: printPartition(...kept, REST) };

@@ -5,7 +5,7 @@ import type { LinkFact, LinkSet } from '../../model/network/linkFacts.ts';
 import { canReach } from '../../model/network/reach.ts';
 import { haveLink, isCutBothWays, partitionSides, type Side } from '../../model/network/sides.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
-import { hasRest } from '../../model/scenario/commandTargets.ts';
+import { type CutCommand, hasRest } from '../../model/scenario/commandTargets.ts';
 import { clerksOf, isCut, linkRule, type Node, serversOf, type World } from '../../model/world.ts';
 import { directions } from '../world/links.ts';
 import { selectorScopeOf } from '../world/measure.ts';
@@ -13,7 +13,6 @@ import { resolvePartitionSides, resolveSelection } from '../world/selectors.ts';
 import type { Step } from './outcomes.ts';
 
 type Link = readonly [from: NodeId, to: NodeId];
-type CutCommand = Extract<Command, { readonly type: 'cut' | 'mend' }>;
 
 const listIds = (nodes: readonly Node[]): NodeId[] => nodes.map(({ id }) => id);
 

@@ -45,13 +45,13 @@ export function isOneProcess([only, other]: SelectorList): boolean {
 
 export const hasRest = (selection: SelectorList): boolean => selection.some(({ kind }) => kind === 'rest');
 
-export type LinkEnds = Pick<Extract<Command, { readonly type: 'link' }>, 'from' | 'to'>;
+export type CutCommand = Extract<Command, { readonly type: 'cut' | 'mend' }>;
 
 /**
  * Whether one end of a `cut`, `mend` or `link` is `rest`, and the other has several processes. There, `rest` includes
  * the named servers, so the command also acts on the links among them.
  */
-export function hasInnerLinks({ from, to }: LinkEnds): boolean {
+export function hasInnerLinks({ from, to }: Pick<CutCommand, 'from' | 'to'>): boolean {
   const named = hasRest(from) ? to : from;
   return hasRest(from) !== hasRest(to) && !isOneProcess(named) && named.some(({ kind }) => kind !== 'clerks');
 }

@@ -4,28 +4,30 @@ import { isAimedCommand, UNDO_SELECTORS, type UndoCommand } from '../undoCommand
 import { addsDraw, type Judgement, type Proposal } from './proposal.ts';
 import type { TypedStatement } from './typedStatements.ts';
 
-/** The commands that cause a fault, and the statements that end it on every server. */
-type Fault = readonly [causes: readonly string[], end: RegExp];
+/** The commands that cause a fault and that undo it, and the statements that end it on every server. */
+type Fault = readonly [causes: readonly string[], undo: string, end: RegExp];
 
-const CRASH: Fault = [['crash', 'nemesis'], /^restart (down|servers|all)$/];
+const CRASH: Fault = [['crash', 'nemesis'], 'restart', /^restart (down|servers|all)$/];
 
 const FAULTS: Readonly<Record<UndoCommand | 'mend', Fault>> = {
   restart: CRASH,
   wipe: CRASH,
   restore: CRASH,
-  resume: [['pause', 'nemesis'], /^resume (servers|all)$/],
-  connect: [['disconnect'], /^(heal |connect (disconnected|servers|all))$/],
-  promote: [['demote', 'add'], /^promote learners$/],
-  mend: [['cut', 'partition', 'disconnect', 'nemesis'], /^heal $/],
+  resume: [['pause', 'nemesis'], 'resume', /^resume (servers|all)$/],
+  connect: [['disconnect'], 'connect', /^(heal |connect (disconnected|servers|all))$/],
+  promote: [['demote', 'add'], 'promote', /^promote learners$/],
+  mend: [['cut', 'partition', 'disconnect', 'nemesis'], 'mend', /^heal $/],
 };
 
-/** Returns the statements with a fault that may still last. */
-function findOpenFaults([causes, end]: Fault, above: readonly TypedStatement[]): TypedStatement[] {
+/** Returns the statements that have caused a fault, or undone it on some servers, since it last ended on all. */
+function listFaultLines([causes, undo, end]: Fault, above: readonly TypedStatement[]): TypedStatement[] {
   const start = above.findLastIndex(({ keyword, rest }) => end.test(`${keyword} ${rest}`)) + 1;
-  return above.slice(start).filter(({ keyword }) => causes.includes(keyword));
+  const lines = above.slice(start).filter(({ keyword }) => causes.includes(keyword) || keyword === undo);
+  const first = lines.findIndex(({ keyword }) => keyword !== undo);
+  return first < 0 ? [] : lines.slice(first);
 }
 
-export const hasOpenCuts = (above: readonly TypedStatement[]): boolean => findOpenFaults(FAULTS.mend, above).length > 0;
+export const hasOpenCuts = (above: readonly TypedStatement[]): boolean => listFaultLines(FAULTS.mend, above).length > 0;
 
 /** Reduces `the crashed leader` to `leader`, and `any 2 nodes` to `2 servers`. */
 const bareSelection = ({ rest }: TypedStatement): string =>
@@ -38,9 +40,13 @@ const bareSelection = ({ rest }: TypedStatement): string =>
 export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
   const { statement, typed, above } = proposal;
   if (!isAimedCommand(type) || typed.some(({ rest }) => rest === statement.rest)) return null;
-  const faults = type === 'add' ? [] : findOpenFaults(FAULTS[type], above);
-  const [fault, other] = faults;
-  if (!addsDraw(proposal) && !(fault && /\bleader\b/.test(statement.rest))) return null;
+  const lines = type === 'add' ? [] : listFaultLines(FAULTS[type], above);
+  const [fault, other] = lines;
+  const isLasting = fault !== undefined && lines.at(-1)?.keyword !== type;
+  // In a `mend` whose ends were both typed, `leader` is the writer's own choice.
+  const namesLeader =
+    type === 'mend' ? typed.some(({ rest }) => /^(the )?leader$/.test(rest)) : /\bleader\b/.test(statement.rest);
+  if (!addsDraw(proposal) && !(isLasting && namesLeader)) return null;
   const selection = bareSelection(statement);
   const isSame = fault && !other && bareSelection(fault) === selection && !/client|clerk|worker/.test(selection);
   if (isSame && type !== 'add' && type !== 'mend') return `${type} ${UNDO_SELECTORS[type]}`;
@@ -63,7 +69,8 @@ export function judgeDraw(type: CommandType, proposal: Proposal): Judgement {
   const mayBeMeant = ({ keyword, rest }: TypedStatement): boolean => {
     // A server that has crashed is no follower.
     if (CHECKS.includes(keyword) || (keyword === 'crash' && noun === 'follower')) return false;
-    return (keyword === type && LASTING.includes(type)) || DRAW.test(rest);
+    if (keyword === 'call') return DRAW.test(/ (?:via|to) (.*)/.exec(rest)?.[1] ?? '');
+    return (keyword === type && LASTING.includes(type) && !/^c\d+$/.test(rest)) || DRAW.test(rest);
   };
   return proposal.above.some(mayBeMeant) ? { code: 'second-draw', noun } : null;
 }

@@ -1,8 +1,11 @@
 // Judges whether a corrected line does what the typed words evidently mean. That it parses isn't enough.
+
 import type { Command } from '../../model/scenario/command.ts';
 import { commandSelections } from '../../model/scenario/commandTargets.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
+import { isSlipFor } from '../closestWord.ts';
 import { parseCommand, setupsOf } from '../parse.ts';
+import { replaced } from '../repairs.ts';
 import { judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
 import { dropNoun, judgeNeighbours } from './nouns.ts';
 import type { Ambiguity, Judgement, Proposal } from './proposal.ts';
@@ -27,10 +30,11 @@ export function judgeReading(typedLine: string, proposedLine: string, textAbove:
     const judgement = judgeStatement({ statement, typed, above: [...earlier, ...proposed.slice(0, i)], setup });
     if (judgement === null) continue;
     if (typeof judgement !== 'string') return judgement;
-    // The statement that is meant is judged too. No judgement undoes another, so this ends.
+    // The statement that is meant is judged too. Each judgement removes its own cause, so this ends.
+    const { offset, text } = statement;
     return judgeReading(
       typedLine,
-      proposedLine.replace(statement.text, () => judgement),
+      replaced(proposedLine, { from: offset, to: offset + text.length }, judgement),
       textAbove,
     );
   }
@@ -39,7 +43,7 @@ export function judgeReading(typedLine: string, proposedLine: string, textAbove:
 
 function judgeStatement(proposal: Proposal): Judgement {
   const { keyword, rest, text } = proposal.statement;
-  if (keyword === 'wait') return judgeWait(rest);
+  if (keyword === 'wait') return judgeWait(proposal);
   if (keyword === 'let') return judgeOldLeader(proposal) ?? dropNoun(proposal) ?? judgeNeighbours(proposal);
   const read = parseCommand(text, proposal.setup);
   // Of the other statements, only a check of a value ends with a selection.
@@ -59,8 +63,12 @@ function judgeStatement(proposal: Proposal): Judgement {
 /** People who write a smaller number without a unit often mean seconds. */
 const LEAST_EVIDENT_MS = 100;
 
-const judgeWait = (amount: string): Judgement =>
-  /^[1-9]\d*$/.test(amount) && Number(amount) < LEAST_EVIDENT_MS ? { code: 'no-unit', amount } : null;
+/** A misspelt `wait` means what `wait` does. */
+function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement {
+  const isMisspelt = typed.some(({ keyword }) => !keyword.endsWith('wait') && isSlipFor(keyword, 'wait'));
+  const isSmall = /^[1-9]\d*$/.test(amount) && Number(amount) < LEAST_EVIDENT_MS;
+  return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
+}
 
 /** `delete n3` names no client, so it may be about the server. */
 function judgeDelete(command: Command, { typed }: Proposal): Judgement {

@@ -10,13 +10,13 @@ const ANY_NOUN = `any (?:${SINGULAR_WORDS.join('|')})`;
 /** Matches the nouns that only describe their neighbour: `all followers`, `servers n1, n2`, `down servers`. */
 const PLURAL_NOUN = new RegExp(
   String.raw` (?:all(?= +${WORD}\b)|(?:servers|followers|clients|workers)(?= +${NAME})|(?<=\b(?:up|down|connected|disconnected) )servers\b)`,
-  'i',
+  'gi',
 );
 
 /** The same for a singular noun, to which the correction has added `any`: `follower n3`, `leader server`. */
 const SINGULAR_NOUN = new RegExp(
   String.raw` (?:${ANY_NOUN}(?= +(?:${NAME}|leader)\b)|(?<=\bleader )any server\b)`,
-  'i',
+  'gi',
 );
 
 /** Returns the statement without such a noun. */

@@ -53,6 +53,8 @@ let f = follower n3 ⇒ let f = n3
 expect value x=1 on nodes n1 and n2 ⇒ expect value x=1 on n1, n2
 partition the leader ⇒ partition leader | rest
 split leader # now ⇒ partition leader | rest # now
+partition n1 | rest; wait 1s; split n1 ⇒ partition n1 | rest; wait 1s; partition n1 | rest
+split followers | leader ⇒ partition leader | rest
 split leader from followers ⇒ partition leader | rest
 isolate n1, n2, n3 from the rest ⇒ partition n1, n2, n3 | rest
 elect s1 ⇒ timeout n1; await leader n1
@@ -68,6 +70,11 @@ restart the leader ⇒ restart leader
 note Then crash a follower / restart the leader ⇒ note Then crash a follower / restart leader
 isolate n1 from the rest ⇒ cut n1 <> rest
 partition leader; kill n1 ⇒ partition leader; crash n1
+let l = leader / crash leader / restart $l / restart the leader ⇒ let l = leader / crash leader / restart $l / restart leader
+cut leader <> n3 / mend leader <-> n3 ⇒ cut leader <> n3 / mend leader <> n3
+disconnect c1 / call c1 put role follower / disconnect follower ⇒ disconnect c1 / call c1 put role follower / disconnect any follower
+drop heartbeat leader > any follower ⇒ drop next heartbeat leader > any follower
+wiat 50 ⇒ wait 50
 put leader n1 ⇒ call c1 put leader n1
 delete x ⇒ call c1 delete x
 sleep 500 / wait 2 // short ⇒ wait 500 / wait 2 # short
@@ -96,6 +103,8 @@ partition {n1, n2} {n3} ⇒ “partition n1, n2 | n3 | rest”
 link n1, n2 <> others loss 10% ⇒ “rest” would include
 drop heartbeats from leader to followers ⇒ “cut leader > followers”
 drop heartbeats from n2 to n1 ⇒ “cut n2 > n1”
+drop AppendEntries n1 > n2, n3 ⇒ “cut n1 > n2, n3”
+delay heartbeat from leader to followers 100 ⇒ “link leader > followers latency 100”
 call c1 get x from n3 ⇒ “to n3” + “via n3”
 delete n3 ⇒ “remove n3” + "call c1 delete
 sleep 2 ⇒ “wait 2s” + “wait 2ms”
@@ -157,3 +166,17 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
     fc.assert(isSafe, runs);
     expect(repaired).toBeGreaterThan(runs.numRuns / 2);
   });
+
+it('corrects the statements of one line as it does those of several', () => {
+  const statement = fc.constantFrom(
+    ...'partition n1 | rest,split n1,partition the leader,partition leader | rest,wait 1s,+5 kill all followers'.split(
+      ',',
+    ),
+    ...'crash follower,restart follower,restart down,crash follower n3,crash n3,isolate n1 from the rest'.split(','),
+  );
+  const isSame = fc.property(fc.array(statement, { minLength: 2, maxLength: 4 }), (statements) => {
+    const apart = acceptAll(statements.join(' / '));
+    if (apart.read.ok) expect(acceptAll(statements.join('; ')).lines).toBe(apart.lines.replaceAll(' / ', '; '));
+  });
+  fc.assert(isSame, { seed: 1, numRuns: 80 });
+});

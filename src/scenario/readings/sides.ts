@@ -36,6 +36,7 @@ function judgePartition(sides: readonly SelectorList[], setup: Setup): Judgement
   const isComplete = hasEveryServer(sides.flat(), setup);
   if (isComplete && second) return null;
   if (second ? !third && standsForRest(second) : isOneProcess(first)) return printWithRest(first);
+  if (second && !third && standsForRest(first) && isOneProcess(second)) return printWithRest(second);
   const [from, to, other] = sides.flat();
   const isLink = from && to && !other && isOneProcess([from]) && isOneProcess([to]);
   const cut = isLink ? printCommand({ type: 'cut', from: [from], to: [to], both: true }) : null;

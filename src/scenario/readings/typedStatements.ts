@@ -6,6 +6,8 @@ import { synonymsOf } from '../synonyms.ts';
 export interface TypedStatement {
   /** The statement without its time. */
   readonly text: string;
+  /** Where `text` begins in its line. */
+  readonly offset: number;
   /** The keyword that it begins with, or that its first word is a synonym of. */
   readonly keyword: string;
   /** The words after the first, in lower case. */
@@ -15,19 +17,25 @@ export interface TypedStatement {
 
 const KEYWORDS: readonly string[] = [...STATEMENT_KEYWORDS, ...COMMAND_WORDS];
 
-/** A comment, or a text for the reader. */
-const PROSE = /(?:(?<=^|\s)#|\/\/|(?<=^\s*|[;{]\s*|[@+]\S+ +)(?:note|title|stop|choice|because|hint|reveal) ).*/gi;
+/** Matches the start of a comment, or of a text for the reader. */
+const PROSE = /(?:^|\s)#|\/\/|(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|choice|because|hint|reveal) /i;
 
-export function splitStatements(text: string): TypedStatement[] {
-  return text
-    .split('\n')
-    .flatMap((line) => line.replace(PROSE, '').match(/(?:"[^"]*"|[^;{}])+/g) ?? [])
-    .map((part) => {
-      const [, time, statement = '', word = '', rest = ''] =
-        /^([@+]\d\S* +)?((\S*)\s*(.*))$/s.exec(part.trim().replace(/[.:]$/, '')) ?? [];
-      const first = word.toLowerCase();
-      const keyword = [first, ...synonymsOf(first)].find((known) => KEYWORDS.includes(known)) ?? first;
-      return { text: statement, keyword, rest: rest.toLowerCase(), hasTime: time !== undefined };
+export const splitStatements = (text: string): TypedStatement[] => text.split('\n').flatMap(splitLine);
+
+function splitLine(line: string): TypedStatement[] {
+  const code = line.slice(0, PROSE.exec(line.replaceAll('\t', ' '))?.index);
+  return [...code.matchAll(/(?:"[^"]*"|[^;{}])+/g)]
+    .map(({ 0: part, index }) => {
+      const statement = part.trimStart().replace(/^[@+]\d\S* +/, '');
+      const text = statement.trimEnd().replace(/[.:]$/, '');
+      const [word = ''] = text.toLowerCase().split(/\s/, 1);
+      return {
+        text,
+        offset: index + part.length - statement.length,
+        keyword: [word, ...synonymsOf(word)].find((known) => KEYWORDS.includes(known)) ?? word,
+        rest: text.slice(word.length).trimStart().toLowerCase(),
+        hasTime: statement !== part.trimStart(),
+      };
     })
     .filter(({ text }) => text !== '');
 }

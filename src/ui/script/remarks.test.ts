@@ -1,9 +1,11 @@
 // A line that does something other than what its words suggest gets a remark, and the remark's advice ends it.
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LONG, propertySuites } from '../../../scripts/suites.ts';
+import { byBreadth, LONG, propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
 import { scenarioResultJson, warningLines } from '../../cli/scenarios/scenarioReport.ts';
+import { loadJobBook } from '../../content/books/books.ts';
 import { labScenario } from '../../content/labs/labScenario.ts';
 import { LABS } from '../../content/labs/labs.ts';
 import { flattenRun } from '../../engine/trials/flattenRun.ts';
@@ -115,13 +117,16 @@ it('a run that becomes a script keeps its links, and its moves by key get no rem
   expect(warningsOf(flatten('by hand / @400 crash n5 / @500 restart leader')!)).toEqual([]);
 });
 
-it('no lab test gets a remark', LONG, () => {
-  // Other lines can't get one. Running all tests would take half a minute.
-  const mayGetOne = /^ *(partition (?!.*\brest\b)|(restart|connect) (leader|any [fs]))/m;
-  const labs = LABS.filter(({ text }) => mayGetOne.test(text));
+it('no lab test gets a remark', LONG, async () => {
+  // All tests take half a minute. The sample has those that repair by a role, or list the sides of a partition.
+  const likely = /^ *(partition (?!.*\brest\b)|(restart|connect) (leader|any [fs]))/m;
+  const labs = byBreadth({ sample: LABS.filter(({ text }) => likely.test(text)), full: LABS });
   expect(labs.length).toBeGreaterThan(2);
-  for (const lab of labs)
-    expect.soft(runWatchedTrial(labScenario(lab, 1), { until: null }).remarks, lab.id).toEqual([]);
+  for (const lab of labs) {
+    const scenario = labScenario(lab, 1);
+    const data = await loadJobBook(scenario.setup);
+    expect.soft(runWatchedTrial(scenario, { until: null, data }).remarks, lab.id).toEqual([]);
+  }
 });
 
 const list = fc

@@ -2,7 +2,7 @@
 import { SCRIPT_MESSAGE_KINDS } from '../../model/scenario/command.ts';
 import { t, verbatim } from '../../translations/translate.ts';
 
-const SERVER = String.raw`(n\d+|c\d+|leader|followers|servers|\$\w+)`;
+const SERVER = String.raw`(n\d+(?:, *n\d+)*|c\d+|leader|followers|servers|\$\w+)`;
 const MESSAGES = new RegExp(
   String.raw`^(all +|every +|next +)?(\w+)(?: +(?:from +)?${SERVER} *(?:to|-?>) *${SERVER})?`,
   'i',
@@ -24,7 +24,13 @@ export function missingMessagePhrase(read: string, rest: string): string | null 
     const [mend, deliver] = [verbatim`mend ${link}`, verbatim`deliver next ${kind} ${link}`];
     return t`Only a breakpoint can wait for a message, but a script can make it arrive. Write “${mend}” if its link is cut, and then “${deliver}”.`;
   }
-  const areMany = isPlural || /^(all|every)/i.test(amount) || /^(followers|servers)$/.test(to);
+  const areMany = isPlural || /^(all|every)/i.test(amount) || /^(followers|servers)$|,/.test(to);
+  const verb = /\b(delay|deliver|duplicate) +$/i.exec(read)?.[1]?.toLowerCase();
+  if (verb && areMany) {
+    const one = verbatim`${verb} next ${kind} ${link}${verb === 'delay' ? ' 100' : ''}`;
+    const slow = verbatim`link ${link} latency 100`;
+    return t`“${verb}” acts on only one message, as in “${one}”. To change all messages of a link, write a line such as “${slow}”.`;
+  }
   if (!/\bdrop +$/i.test(read) || !areMany) return null;
   const [drop, cut, loss] = [
     verbatim`drop next ${kind} ${link}`,
