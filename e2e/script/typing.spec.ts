@@ -50,6 +50,10 @@ test('in Play, typing reaches the script after menus and line numbers', async ({
     await item(page, 'Copy the text').click();
     await expectTyping(page);
     await button(page, 'Add a check').click();
+    await expect(page.getByRole('menu')).toBeFocused();
+    await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ }).click();
+    await expectTyping(page);
+    await button(page, 'Add a check').click();
     await item(page, /./).click();
     await expect(textOf(page)).toContainText('expect');
     await expectTyping(page);
@@ -97,4 +101,11 @@ test('a phone’s keyboard opens only if it was open', { tag: '@phone-only' }, a
   await page.locator('.cm-line', { hasText: 'await leader' }).tap();
   await addCheck(2);
   await expect(textOf(page)).toBeFocused();
+
+  await button(page, 'Next line').tap();
+  await button(page, 'Open, save and more').tap();
+  await item(page, 'New script').tap();
+  await expect(textOf(page)).toContainText('await answered');
+  await playground.frames(3);
+  await expect(textOf(page)).not.toBeFocused();
 });

@@ -88,11 +88,13 @@ async function expectScrolling(
   how: 'wheel' | 'swipe',
   parts: readonly string[],
 ): Promise<void> {
+  // A trackpad's vertical scrolling has a sideways part.
+  const sidewaysPx = (await frame.evaluate(() => matchMedia('(any-pointer: fine)').matches)) ? 2 : 0;
   for (const part of parts) {
     const at = await aimAt(page, frame.locator(`#root ${part}`).first(), 0.3);
     const before = await stateOf(frame);
     if (how === 'swipe') await swipe(page, at, { x: at.x, y: at.y + 80 });
-    else await page.mouse.move(at.x, at.y).then(() => page.mouse.wheel(0, -80));
+    else await page.mouse.move(at.x, at.y).then(() => page.mouse.wheel(sidewaysPx, -80));
     await expect
       .poll(() => scrolled(page), { message: `${how} on ${part}`, timeout: 5000 })
       .toBeLessThan(FRAME_TOP - 30);
@@ -151,6 +153,7 @@ test.describe('with a mouse and a touch screen', () => {
         await page.mouse.move(x, y);
         await page.mouse.wheel(0, -100);
         await expect(frame.getByRole('button', { name: 'whole run', exact: true })).toBeVisible();
+        await expect(frame.locator('[data-separator][aria-orientation=horizontal]')).toBeEnabled();
         expect(await scrolled(page)).toBe(FRAME_TOP);
       });
     });
@@ -182,12 +185,23 @@ for (const origin of ['same', 'other'] as const) {
     ];
     const [play, why, compare] = await openArticle(page, origin, links);
     await expect(play!.getByRole('tab', { selected: true })).toBeAttached();
-    await expect(why!.locator('.why-view h2')).toBeAttached();
+    await expect(why!.locator('.why-view h2[tabindex]')).toBeAttached();
     await expect(compare!.locator('dialog[open] input[type=range]')).toBeAttached();
     await paint(page, 10);
     await page.keyboard.type('mine');
     await expect(page.locator('input')).toHaveValue('mine');
     expect(await scrolled(page)).toBe(0);
+
+    await test.step('Tab brings a dialog’s control into sight', async () => {
+      await page
+        .locator('iframe')
+        .last()
+        .evaluate((frame) => {
+          frame.insertAdjacentHTML('beforebegin', '<button style="position: fixed">Before</button>');
+        });
+      await page.getByRole('button').press('Tab');
+      await expect(compare!.locator('dialog :focus')).toBeInViewport();
+    });
   });
 }
 

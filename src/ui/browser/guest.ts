@@ -1,8 +1,17 @@
 // An embed is a guest in its page, and leaves vertical wheels and swipes to it.
+import { useSyncExternalStore } from 'react';
 
 /** A presentation and a slide of a deck have no page to scroll. theme/controls.css has the same selector. */
 export const isGuest = (): boolean =>
   document.documentElement.matches('[data-embedded]:not([data-presenting], [data-in-deck])');
+
+function watchRoot(onChange: () => void): () => void {
+  const observer = new MutationObserver(onChange);
+  observer.observe(document.documentElement, { attributes: true });
+  return () => observer.disconnect();
+}
+
+export const useIsGuest = (): boolean => useSyncExternalStore(watchRoot, isGuest);
 
 /** Whether the browser may still turn this press into a scroll of the surrounding page. */
 export const mayScrollPage = ({ pointerType }: { readonly pointerType: string }): boolean =>

@@ -12,3 +12,8 @@ export function moveFocus(element: HTMLElement | SVGElement | null | undefined, 
   element.focus(isInFrame() ? { preventScroll: true } : options);
   if (isInFrame() && !options.preventScroll && element.contains(document.activeElement)) scrollIntoSight(element);
 }
+
+/** Scrolls the page around an iframe to it. Call this only when the user has moved the focus here. */
+export function revealFrame(): void {
+  if (isInFrame()) document.documentElement.scrollIntoView({ block: 'nearest' });
+}

@@ -23,25 +23,28 @@ export function scrollIntoSight(
 ): void {
   if (!element || element.getClientRects().length === 0) return;
   const margin = readInsets(element, 'scroll-margin');
+  const rect = element.getBoundingClientRect();
+  let rows: Span = [rect.top - margin.top, rect.bottom + margin.bottom];
+  let columns: Span = [rect.left - margin.left, rect.right + margin.right];
   for (const box of listScrollingBoxes(element)) {
-    const part = element.getBoundingClientRect();
     const padding = readInsets(box, 'scroll-padding');
     const corner = box === document.documentElement ? { top: 0, left: 0 } : box.getBoundingClientRect();
     const top = corner.top + box.clientTop;
     const left = corner.left + box.clientLeft;
+    const { scrollTop, scrollLeft, clientHeight, clientWidth } = box;
     box.scrollBy({
-      top: scrollDistance(
-        [part.top - margin.top, part.bottom + margin.bottom],
-        [top + padding.top, top + box.clientHeight - padding.bottom],
-        block,
-      ),
-      left: scrollDistance(
-        [part.left - margin.left, part.right + margin.right],
-        [left + padding.left, left + box.clientWidth - padding.right],
-        inline,
-      ),
+      top: scrollDistance(rows, [top + padding.top, top + clientHeight - padding.bottom], block),
+      left: scrollDistance(columns, [left + padding.left, left + clientWidth - padding.right], inline),
     });
+    rows = shownPart(rows, box.scrollTop - scrollTop, [top, top + clientHeight]);
+    columns = shownPart(columns, box.scrollLeft - scrollLeft, [left, left + clientWidth]);
   }
+}
+
+/** Returns what a box shows of a part after scrolling by `distance`. The boxes around it need to show only that. */
+function shownPart([start, end]: Span, distance: number, [viewStart, viewEnd]: Span): Span {
+  const shown: Span = [Math.max(start - distance, viewStart), Math.min(end - distance, viewEnd)];
+  return shown[0] < shown[1] ? shown : [start - distance, end - distance];
 }
 
 function readInsets(element: Element, property: string): Record<'top' | 'right' | 'bottom' | 'left', number> {

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from 'react-resizable-panels';
 import { t } from '../../translations/translate.ts';
-import { isGuest } from '../browser/guest.ts';
+import { useIsGuest } from '../browser/guest.ts';
 import { useMedia } from '../browser/useMedia.ts';
 import { PictureText, Stage, ViewSlot } from '../lazy/LazyViews.tsx';
 import { selectHasProblem } from '../store/problem.ts';
@@ -71,7 +71,8 @@ function StageAndView({ id, hasProblem }: { readonly id: string; readonly hasPro
   const group = useGroupRef();
   useEffect(() => void group.current?.setLayout({ stage: 100 - share, tabs: share }), [group, share]);
   // In an embed, a finger that moves up or down scrolls the surrounding page, and must not also drag the separator.
-  const isSwiped = useMedia('(pointer: coarse)') && isGuest();
+  const isGuest = useIsGuest();
+  const isSwiped = useMedia('(pointer: coarse)') && isGuest;
   return (
     <Group orientation="vertical" disabled={large !== null || isSwiped} groupRef={group} {...saved}>
       <Panel id="stage" minSize="30%">

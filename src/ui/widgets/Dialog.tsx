@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { t } from '../../translations/translate.ts';
 import { LiveRegion } from '../announcer/LiveRegion.tsx';
 import { isComposing } from '../browser/isComposing.ts';
-import { isFocusOutside } from '../browser/moveFocus.ts';
+import { isFocusOutside, revealFrame } from '../browser/moveFocus.ts';
 import { Button } from './Button.tsx';
 
 /** Opens when mounted, and calls `onClose` on every way of closing. `foot` holds the buttons. */
@@ -40,6 +40,8 @@ export function Dialog(props: {
       aria-label={title}
       onClose={onClose}
       onClick={(click) => click.target === ref.current && close()}
+      // In an iframe, Chromium doesn't scroll the surrounding page to a fixed control that Tab has reached.
+      onKeyUp={({ key }) => key === 'Tab' && revealFrame()}
       onKeyDown={(press) => {
         if (press.key !== 'Escape' || press.defaultPrevented || isComposing(press.nativeEvent)) return;
         press.preventDefault();

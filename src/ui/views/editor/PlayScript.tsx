@@ -14,7 +14,7 @@ import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
-import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
+import { matchesMedia, ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
 import { scriptHistory } from '../../script/pageHistory.ts';
@@ -80,7 +80,10 @@ export default function PlayScript(): ReactNode {
   useEffect(() => {
     if (!wantsFocus) return;
     cursorFollows.current = false;
-    field.current?.select({ line: lastScriptLine(text), column: Infinity, length: 0 });
+    const last = lastScriptLine(text);
+    // A phone's keyboard opens only when the text is tapped.
+    if (matchesMedia('(pointer: coarse)')) field.current?.moveCursor(last);
+    else field.current?.select({ line: last, column: Infinity, length: 0 });
     pageStore.setState({ sought: null });
   }, [wantsFocus, text]);
 

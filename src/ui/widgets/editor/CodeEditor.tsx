@@ -8,6 +8,7 @@ import { Annotation, Compartment, EditorState, type Extension, type StateEffect,
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type Ref, useCallback, useEffect, useImperativeHandle, useRef } from 'react';
 import { t } from '../../../translations/translate.ts';
+import { matchesMedia } from '../../browser/useMedia.ts';
 import { sharedEnds } from '../../script/textChanges.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { outerHistory, ownHistory } from './editorHistory.ts';
@@ -141,8 +142,7 @@ export default function CodeEditor(props: Props) {
         keymap.of([{ key: 'Mod-Enter', run }, ...completionKeymap, ...defaultKeymap]),
         latest.current.onHistory ? outerHistory(moveInHistory) : ownHistory(),
         EditorView.scrollMargins.of(() => (language === 'scenario' ? { bottom: NOTE_PX } : null)),
-        // A press on a number would take the focus from the text, and the next letters would be the page's shortcuts.
-        lineNumbers({ domEventHandlers: { mousedown: ({ hasFocus }) => hasFocus } }),
+        lineNumbers({ domEventHandlers: { mousedown: keepCursor } }),
         bracketMatching(),
         editorKeys,
         autocompletion({ icons: false }),
@@ -268,6 +268,15 @@ export default function CodeEditor(props: Props) {
   );
 
   return <div ref={host} className={`code-editor${isWrong ? ' wrong' : ''}`} style={{ '--min-lines': minLines }} />;
+}
+
+/**
+ * A press on a line's number would take the focus from the text, and the next letters would be the page's shortcuts.
+ * A click that closes a menu goes to the text too, but a tap doesn't, because that would open a phone's keyboard.
+ */
+function keepCursor(editor: EditorView): boolean {
+  if (document.activeElement?.closest('[role=menu]') && !matchesMedia('(pointer: coarse)')) editor.focus();
+  return editor.hasFocus;
 }
 
 /** What CodeMirror says to screen readers. Its other phrases belong to parts that we don't use. */
