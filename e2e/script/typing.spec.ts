@@ -108,4 +108,9 @@ test('a phone’s keyboard opens only if it was open', { tag: '@phone-only' }, a
   await expect(textOf(page)).toContainText('await answered');
   await playground.frames(3);
   await expect(textOf(page)).not.toBeFocused();
+
+  // A touch screen can have a real keyboard.
+  await button(page, 'Open, save and more').press('Enter');
+  await item(page, 'New script').press('Enter');
+  await expect(textOf(page)).toBeFocused();
 });

@@ -129,7 +129,7 @@ const STATEMENTS: readonly Rewrite[] = [
       /^\s*by\s+hand\b/im.test(above) ? null : `if not ${field} = ${one} { expect ${field} = ${other} }`,
   ],
   [phrase`(?:let \$(\w+)|\$?(old\w*)) ?= ?(.+)`, 'let $1$2 = $3'],
-  [phrase`(.*?)//(.*)`, '$1#$2'],
+  [phrase`((?:[^"]|"[^"]*")*?)//(.*)`, '$1#$2'],
 ];
 
 const CONDITIONS: readonly Rewrite[] = [

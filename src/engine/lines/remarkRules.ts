@@ -91,8 +91,10 @@ function judgePartition(sides: readonly SelectorList[], { caveat }: Performed, s
   const nodes = caveat?.kind === 'no-side' ? caveat.nodes.filter((id) => known.some((node) => node.id === id)) : [];
   if (nodes.length < 2) return null;
   const [from, to] = sides;
-  const hasHost = resolveSelection(scope, sides.flat()).some((id) => resolveSelection(scope, REST).includes(id));
-  const isLink = from && to && sides.length === 2 && sides.every(isOneProcess) && hasHost;
+  // Two clients have no link.
+  const placed = resolveSelection(scope, sides.flat());
+  const areClients = known.every(({ id, kind }) => kind === 'clerk' || !placed.includes(id));
+  const isLink = from && to && sides.length === 2 && sides.every(isOneProcess) && !areClients;
   const kept = sides.length > 1 && standsForRest(sides.at(-1) ?? []) ? sides.slice(0, -1) : sides;
   const cut = isLink ? printCommand({ type: 'cut', from, to, both: true }) : null;
   return { code: 'no-side', nodes, cut, instead: printPartition(...kept, REST) };

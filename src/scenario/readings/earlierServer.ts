@@ -19,10 +19,16 @@ const FAULTS: Readonly<Record<UndoCommand | 'mend', Fault>> = {
   mend: [['cut', 'partition', 'disconnect', 'nemesis'], 'mend', /^heal $/],
 };
 
+const isAboutClient = ({ rest }: TypedStatement): boolean => /^c\d+$/.test(rest);
+
+const isWaiting = ({ keyword }: TypedStatement): boolean => ['wait', 'await', 'agree'].includes(keyword);
+
 /** Returns the statements that have caused a fault, or undone it on some servers, since it last ended on all. */
 function listFaultLines([causes, undo, end]: Fault, above: readonly TypedStatement[]): TypedStatement[] {
   const start = above.findLastIndex(({ keyword, rest }) => end.test(`${keyword} ${rest}`)) + 1;
-  const lines = above.slice(start).filter(({ keyword }) => causes.includes(keyword) || keyword === undo);
+  const lines = above
+    .slice(start)
+    .filter((line) => (causes.includes(line.keyword) || line.keyword === undo) && !isAboutClient(line));
   const first = lines.findIndex(({ keyword }) => keyword !== undo);
   return first < 0 ? [] : lines.slice(first);
 }
@@ -42,11 +48,14 @@ export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
   if (!isAimedCommand(type) || typed.some(({ rest }) => rest === statement.rest)) return null;
   const lines = type === 'add' ? [] : listFaultLines(FAULTS[type], above);
   const [fault, other] = lines;
-  const isLasting = fault !== undefined && lines.at(-1)?.keyword !== type;
-  // In a `mend` whose ends were both typed, `leader` is the writer's own choice.
-  const namesLeader =
-    type === 'mend' ? typed.some(({ rest }) => /^(the )?leader$/.test(rest)) : /\bleader\b/.test(statement.rest);
-  if (!addsDraw(proposal) && !(isLasting && namesLeader)) return null;
+  const isLasting = fault && 2 * lines.filter(({ keyword }) => keyword === type).length < lines.length;
+  // The leader that a `cut` has met still leads until time passes. `heal leader` may mean more than its cuts.
+  const isSameLeader =
+    fault &&
+    type === 'mend' &&
+    typed.every(({ keyword }) => keyword !== 'heal') &&
+    ![...above.slice(above.indexOf(fault)), statement].some((line) => isWaiting(line) || line.hasTime);
+  if (!addsDraw(proposal) && !(isLasting && !isSameLeader && /\bleader\b/.test(statement.rest))) return null;
   const selection = bareSelection(statement);
   const isSame = fault && !other && bareSelection(fault) === selection && !/client|clerk|worker/.test(selection);
   if (isSame && type !== 'add' && type !== 'mend') return `${type} ${UNDO_SELECTORS[type]}`;
@@ -66,11 +75,12 @@ const DRAW =
 export function judgeDraw(type: CommandType, proposal: Proposal): Judgement {
   const noun = /\bany (?:\d+ )?(follower|server|voter|learner|worker)/.exec(proposal.statement.rest)?.[1];
   if (!noun || !addsDraw(proposal)) return null;
-  const mayBeMeant = ({ keyword, rest }: TypedStatement): boolean => {
+  const mayBeMeant = (line: TypedStatement): boolean => {
+    const { keyword, rest } = line;
     // A server that has crashed is no follower.
     if (CHECKS.includes(keyword) || (keyword === 'crash' && noun === 'follower')) return false;
     if (keyword === 'call') return DRAW.test(/ (?:via|to) (.*)/.exec(rest)?.[1] ?? '');
-    return (keyword === type && LASTING.includes(type) && !/^c\d+$/.test(rest)) || DRAW.test(rest);
+    return (keyword === type && LASTING.includes(type) && !isAboutClient(line)) || DRAW.test(rest);
   };
   return proposal.above.some(mayBeMeant) ? { code: 'second-draw', noun } : null;
 }
@@ -80,8 +90,6 @@ const UPSETS: readonly string[] = [
   ...LASTING,
   ...'crash restart partition timeout transfer remove demote replace recover nemesis drop delay switch'.split(' '),
 ];
-
-const isWaiting = ({ keyword }: TypedStatement): boolean => ['wait', 'await', 'agree'].includes(keyword);
 
 /** For "a new leader", `let previous = leader` is the old one only if no time has passed since the fault. */
 export function judgeOldLeader({ statement, typed, above }: Proposal): Judgement {

@@ -65,7 +65,9 @@ const LEAST_EVIDENT_MS = 100;
 
 /** A misspelt `wait` means what `wait` does. */
 function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement {
-  const isMisspelt = typed.some(({ keyword }) => !keyword.endsWith('wait') && isSlipFor(keyword, 'wait'));
+  const isMisspelt = typed.some(
+    ({ keyword, rest }) => rest === amount && !keyword.endsWith('wait') && isSlipFor(keyword, 'wait'),
+  );
   const isSmall = /^[1-9]\d*$/.test(amount) && Number(amount) < LEAST_EVIDENT_MS;
   return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
 }

@@ -54,6 +54,10 @@ expect value x=1 on nodes n1 and n2 ⇒ expect value x=1 on n1, n2
 partition the leader ⇒ partition leader | rest
 split leader # now ⇒ partition leader | rest # now
 partition n1 | rest; wait 1s; split n1 ⇒ partition n1 | rest; wait 1s; partition n1 | rest
+crash leader / restart c1 / restart the leader ⇒ crash leader / restart c1 / restart down
++1s\tsplit n1 ⇒ +1s\tpartition n1 | rest
+put x "a # b"; kill follower n3 ⇒ call c1 put x "a # b"; crash n3
+put url "http://example.org/a" ⇒ call c1 put url "http://example.org/a"
 split followers | leader ⇒ partition leader | rest
 split leader from followers ⇒ partition leader | rest
 isolate n1, n2, n3 from the rest ⇒ partition n1, n2, n3 | rest
@@ -91,6 +95,10 @@ cut leader <> rest / wait 1s / heal leader ⇒ “heal”
 disk any follower 500 / disk follower 0 ⇒ “let s = any follower”
 link leader <> n1 latency 200 / link leader <> follower latency 10 ⇒ “let s = any follower”
 disconnect any follower / disconnect follower ⇒ “any 2 followers”
+crash leader / crash n1 / restart n1 / restart the leader ⇒ “restart down”
+cut leader <> rest / wait 2s / mend the leader <> rest ⇒ “heal”
+sleep 2; wiat 5 ⇒ “wait 2s”
+duplicate heartbeats from n1 to n2 ⇒ “link n1 > n2 duplicate 100%”
 add server ⇒ “spares 1” + “add n6”
 add 2 servers ⇒ “spares 1”
 kill leader n1 ⇒ “leader” and “n1” are two selectors
@@ -174,9 +182,13 @@ it('corrects the statements of one line as it does those of several', () => {
     ),
     ...'crash follower,restart follower,restart down,crash follower n3,crash n3,isolate n1 from the rest'.split(','),
   );
+  let compared = 0;
   const isSame = fc.property(fc.array(statement, { minLength: 2, maxLength: 4 }), (statements) => {
     const apart = acceptAll(statements.join(' / '));
-    if (apart.read.ok) expect(acceptAll(statements.join('; ')).lines).toBe(apart.lines.replaceAll(' / ', '; '));
+    if (!apart.read.ok) return;
+    compared++;
+    expect(acceptAll(statements.join('; ')).lines).toBe(apart.lines.replaceAll(' / ', '; '));
   });
   fc.assert(isSame, { seed: 1, numRuns: 80 });
+  expect(compared).toBeGreaterThan(40);
 });

@@ -4,7 +4,7 @@ import { STATEMENT_KEYWORDS } from '../statements.ts';
 import { synonymsOf } from '../synonyms.ts';
 
 export interface TypedStatement {
-  /** The statement without its time. */
+  /** The statement without its time, and with spaces for tabs. */
   readonly text: string;
   /** Where `text` begins in its line. */
   readonly offset: number;
@@ -23,7 +23,9 @@ const PROSE = /(?:^|\s)#|\/\/|(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|ch
 export const splitStatements = (text: string): TypedStatement[] => text.split('\n').flatMap(splitLine);
 
 function splitLine(line: string): TypedStatement[] {
-  const code = line.slice(0, PROSE.exec(line.replaceAll('\t', ' '))?.index);
+  const spaced = line.replaceAll('\t', ' ');
+  const withoutValues = spaced.replace(/"[^"]*"/g, ({ length }) => '_'.repeat(length));
+  const code = spaced.slice(0, PROSE.exec(withoutValues)?.index);
   return [...code.matchAll(/(?:"[^"]*"|[^;{}])+/g)]
     .map(({ 0: part, index }) => {
       const statement = part.trimStart().replace(/^[@+]\d\S* +/, '');

@@ -8,6 +8,7 @@ type FocusSource = 'pointer' | 'key' | 'escape';
 let latest: FocusSource | null = null;
 let source: FocusSource = 'key';
 let latestKey = '';
+let latestPointerType = '';
 let sourceKey = '';
 /** No key that moves the focus has been pressed since the last click. */
 let isAfterClick = false;
@@ -23,6 +24,7 @@ export function watchFocus(): void {
   addEventListener('focusin', () => (source = latest ?? 'key'), true);
   addEventListener('focusin', () => (sourceKey = latestKey), true);
   addEventListener('pointerdown', () => (isAfterClick = true), true);
+  addEventListener('pointerdown', ({ pointerType }) => (latestPointerType = pointerType), true);
   addEventListener('keydown', noteKey, true);
 }
 
@@ -41,6 +43,9 @@ export const isFocusedByTab = (): boolean => source === 'key' && sourceKey === '
 
 /** Returns what moved the focus last: the pointer, a key, or Escape. */
 export const focusSource = (): FocusSource => source;
+
+/** Whether the user's last input was a finger's. Focusing a text would then open the keyboard on the screen. */
+export const isUsingTouch = (): boolean => latest === 'pointer' && latestPointerType === 'touch';
 
 /** Whether the user's last input was Escape. */
 export const isAfterEscape = (): boolean => latest === 'escape';

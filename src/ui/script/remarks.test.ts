@@ -84,6 +84,11 @@ it('remarks on a refused recovery, and on the processes of a job', () => {
   expect(warningsOf(job)).toEqual([expect.stringContaining('f1, w2 and w3 are on no side')]);
 });
 
+it('advises no cut between two clients', () => {
+  const [warning] = warningsOf('raft 1 / clients 2 / partition c1 | c2');
+  expect(warning).toMatch(/write “partition c1 \| c2 \| rest”\.$/);
+});
+
 it('a restart in one group says nothing about the crashed servers of another', () => {
   const start = 'raft 1 / shards 4 groups 2 nodes 3 / await leader / crash n1, n4';
   expect(warningsOf(`${start} / restart down of 101 / restart any follower of 101`)).toEqual([]);

@@ -147,7 +147,7 @@ export function editDraft(draft: string): void {
   }));
 }
 
-/** Opens the Script tab, with the cursor in its text. */
+/** Opens the Script tab, with the cursor in its text unless a finger has asked for it. */
 export function writeScript(): void {
   chooseTab('scenario');
   pageStore.setState({ sought: { script: 'text' } });

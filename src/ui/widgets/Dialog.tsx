@@ -41,7 +41,7 @@ export function Dialog(props: {
       onClose={onClose}
       onClick={(click) => click.target === ref.current && close()}
       // In an iframe, Chromium doesn't scroll the surrounding page to a fixed control that Tab has reached.
-      onKeyUp={({ key }) => key === 'Tab' && revealFrame()}
+      onKeyUp={({ key, altKey, ctrlKey, metaKey }) => key === 'Tab' && !(altKey || ctrlKey || metaKey) && revealFrame()}
       onKeyDown={(press) => {
         if (press.key !== 'Escape' || press.defaultPrevented || isComposing(press.nativeEvent)) return;
         press.preventDefault();

@@ -28,8 +28,9 @@ export function missingMessagePhrase(read: string, rest: string): string | null 
   const verb = /\b(delay|deliver|duplicate) +$/i.exec(read)?.[1]?.toLowerCase();
   if (verb && areMany) {
     const one = verbatim`${verb} next ${kind} ${link}${verb === 'delay' ? ' 100' : ''}`;
-    const slow = verbatim`link ${link} latency 100`;
-    return t`“${verb}” acts on only one message, as in “${one}”. To change all messages of a link, write a line such as “${slow}”.`;
+    const setting = verb === 'duplicate' ? 'duplicate 100%' : verb === 'delay' ? 'latency 100' : 'latency 1';
+    const all = verbatim`link ${link} ${setting}`;
+    return t`“${verb}” acts on only one message, as in “${one}”. To change all messages of a link, write a line such as “${all}”.`;
   }
   if (!/\bdrop +$/i.test(read) || !areMany) return null;
   const [drop, cut, loss] = [

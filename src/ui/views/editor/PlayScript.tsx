@@ -12,9 +12,10 @@ import { lineBreakpoint, lineOfBreakpoint, toggleBreakpoint } from '../../action
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
+import { isUsingTouch } from '../../browser/focusSource.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
-import { matchesMedia, ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
+import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import type { ScriptTarget } from '../../script/liveScript.ts';
 import { scriptHistory } from '../../script/pageHistory.ts';
@@ -82,7 +83,7 @@ export default function PlayScript(): ReactNode {
     cursorFollows.current = false;
     const last = lastScriptLine(text);
     // A phone's keyboard opens only when the text is tapped.
-    if (matchesMedia('(pointer: coarse)')) field.current?.moveCursor(last);
+    if (isUsingTouch()) field.current?.moveCursor(last);
     else field.current?.select({ line: last, column: Infinity, length: 0 });
     pageStore.setState({ sought: null });
   }, [wantsFocus, text]);
