@@ -48,13 +48,13 @@ export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
   if (!isAimedCommand(type) || typed.some(({ rest }) => rest === statement.rest)) return null;
   const lines = type === 'add' ? [] : listFaultLines(FAULTS[type], above);
   const [fault, other] = lines;
-  const isLasting = fault && 2 * lines.filter(({ keyword }) => keyword === type).length < lines.length;
+  const isLasting = lines.reduce((open, { keyword }) => (keyword === type ? Math.max(0, open - 1) : open + 1), 0) > 0;
   // The leader that a `cut` has met still leads until time passes. `heal leader` may mean more than its cuts.
   const isSameLeader =
     fault &&
     type === 'mend' &&
     typed.every(({ keyword }) => keyword !== 'heal') &&
-    ![...above.slice(above.indexOf(fault)), statement].some((line) => isWaiting(line) || line.hasTime);
+    ![...above.slice(above.indexOf(fault) + 1), statement].some((line) => isWaiting(line) || line.hasTime);
   if (!addsDraw(proposal) && !(isLasting && !isSameLeader && /\bleader\b/.test(statement.rest))) return null;
   const selection = bareSelection(statement);
   const isSame = fault && !other && bareSelection(fault) === selection && !/client|clerk|worker/.test(selection);

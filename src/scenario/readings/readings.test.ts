@@ -58,6 +58,7 @@ crash leader / restart c1 / restart the leader ⇒ crash leader / restart c1 / r
 +1s\tsplit n1 ⇒ +1s\tpartition n1 | rest
 put x "a # b"; kill follower n3 ⇒ call c1 put x "a # b"; crash n3
 put url "http://example.org/a" ⇒ call c1 put url "http://example.org/a"
+expect value x="a\tb" on nodes n1, n2 ⇒ expect value x="a\tb" on n1, n2
 split followers | leader ⇒ partition leader | rest
 split leader from followers ⇒ partition leader | rest
 isolate n1, n2, n3 from the rest ⇒ partition n1, n2, n3 | rest
@@ -75,7 +76,7 @@ note Then crash a follower / restart the leader ⇒ note Then crash a follower /
 isolate n1 from the rest ⇒ cut n1 <> rest
 partition leader; kill n1 ⇒ partition leader; crash n1
 let l = leader / crash leader / restart $l / restart the leader ⇒ let l = leader / crash leader / restart $l / restart leader
-cut leader <> n3 / mend leader <-> n3 ⇒ cut leader <> n3 / mend leader <> n3
++1s cut leader <> n3 / mend leader <-> n3 ⇒ +1s cut leader <> n3 / mend leader <> n3
 disconnect c1 / call c1 put role follower / disconnect follower ⇒ disconnect c1 / call c1 put role follower / disconnect any follower
 drop heartbeat leader > any follower ⇒ drop next heartbeat leader > any follower
 wiat 50 ⇒ wait 50
@@ -99,6 +100,7 @@ crash leader / crash n1 / restart n1 / restart the leader ⇒ “restart down”
 cut leader <> rest / wait 2s / mend the leader <> rest ⇒ “heal”
 sleep 2; wiat 5 ⇒ “wait 2s”
 duplicate heartbeats from n1 to n2 ⇒ “link n1 > n2 duplicate 100%”
+cut n1 <> n2, n3 / mend n1 <> n2 / mend n1 <> n3 / cut leader <> rest / wait 2s / heal leader ⇒ “heal”
 add server ⇒ “spares 1” + “add n6”
 add 2 servers ⇒ “spares 1”
 kill leader n1 ⇒ “leader” and “n1” are two selectors

@@ -4,7 +4,7 @@ import { STATEMENT_KEYWORDS } from '../statements.ts';
 import { synonymsOf } from '../synonyms.ts';
 
 export interface TypedStatement {
-  /** The statement without its time, and with spaces for tabs. */
+  /** The statement without its time, and with spaces for the tabs between its words. */
   readonly text: string;
   /** Where `text` begins in its line. */
   readonly offset: number;
@@ -23,7 +23,7 @@ const PROSE = /(?:^|\s)#|\/\/|(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|ch
 export const splitStatements = (text: string): TypedStatement[] => text.split('\n').flatMap(splitLine);
 
 function splitLine(line: string): TypedStatement[] {
-  const spaced = line.replaceAll('\t', ' ');
+  const spaced = line.replace(/"[^"]*"|\t/g, (match) => (match === '\t' ? ' ' : match));
   const withoutValues = spaced.replace(/"[^"]*"/g, ({ length }) => '_'.repeat(length));
   const code = spaced.slice(0, PROSE.exec(withoutValues)?.index);
   return [...code.matchAll(/(?:"[^"]*"|[^;{}])+/g)]

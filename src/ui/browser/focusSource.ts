@@ -44,8 +44,8 @@ export const isFocusedByTab = (): boolean => source === 'key' && sourceKey === '
 /** Returns what moved the focus last: the pointer, a key, or Escape. */
 export const focusSource = (): FocusSource => source;
 
-/** Whether the user's last input was a finger's. Focusing a text would then open the keyboard on the screen. */
-export const isUsingTouch = (): boolean => latest === 'pointer' && latestPointerType === 'touch';
+/** Whether the user's last input was a finger's or a pen's. Focusing a text would then open the keyboard on the screen. */
+export const isUsingTouch = (): boolean => latest === 'pointer' && latestPointerType !== 'mouse';
 
 /** Whether the user's last input was Escape. */
 export const isAfterEscape = (): boolean => latest === 'escape';
