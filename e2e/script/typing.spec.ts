@@ -110,7 +110,9 @@ test('a phone’s keyboard opens only if it was open', { tag: '@phone-only' }, a
   await expect(textOf(page)).not.toBeFocused();
 
   // A touch screen can have a real keyboard.
-  await button(page, 'Open, save and more').press('Enter');
+  await button(page, 'Add a check').press('Tab');
+  await expect(button(page, 'Open, save and more')).toBeFocused();
+  await page.keyboard.press('Enter');
   await item(page, 'New script').press('Enter');
   await expect(textOf(page)).toBeFocused();
 });

@@ -72,6 +72,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'icons/pause.mjs',
     'icons/play.mjs',
     'icons/rotate-ccw.mjs',
+    'browser/guest.ts', // in `play`, it would hold up the panels of a wide screen
     'captions/scriptCaption.ts',
     'figures/hiddenVerdicts.ts',
     'figures/sceneStart.ts',
