@@ -77,6 +77,7 @@ isolate n1 from the rest ⇒ cut n1 <> rest
 partition leader; kill n1 ⇒ partition leader; crash n1
 let l = leader / crash leader / restart $l / restart the leader ⇒ let l = leader / crash leader / restart $l / restart leader
 +1s cut leader <> n3 / mend leader <-> n3 ⇒ +1s cut leader <> n3 / mend leader <> n3
+cut leader <> n3 / note Now / mend leader <-> n3 ⇒ cut leader <> n3 / note Now / mend leader <> n3
 disconnect c1 / call c1 put role follower / disconnect follower ⇒ disconnect c1 / call c1 put role follower / disconnect any follower
 drop heartbeat leader > any follower ⇒ drop next heartbeat leader > any follower
 wiat 50 ⇒ wait 50
@@ -98,6 +99,8 @@ link leader <> n1 latency 200 / link leader <> follower latency 10 ⇒ “let s 
 disconnect any follower / disconnect follower ⇒ “any 2 followers”
 crash leader / crash n1 / restart n1 / restart the leader ⇒ “restart down”
 cut leader <> rest / wait 2s / mend the leader <> rest ⇒ “heal”
+cut leader <> rest / +2s note Later / mend the leader <> rest ⇒ “heal”
+cut leader <> rest / @3s stop Look / mend the leader <> rest ⇒ “heal”
 sleep 2; wiat 5 ⇒ “wait 2s”
 duplicate heartbeats from n1 to n2 ⇒ “link n1 > n2 duplicate 100%”
 cut n1 <> n2, n3 / mend n1 <> n2 / mend n1 <> n3 / cut leader <> rest / wait 2s / heal leader ⇒ “heal”

@@ -17,8 +17,8 @@ export interface TypedStatement {
 
 const KEYWORDS: readonly string[] = [...STATEMENT_KEYWORDS, ...COMMAND_WORDS];
 
-/** Matches the start of a comment, or of a text for the reader. */
-const PROSE = /(?:^|\s)#|\/\/|(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|choice|because|hint|reveal) /i;
+/** Matches the start of a comment, or of a text for the reader. That text's keyword stays, because it may have a time. */
+const PROSE = /(?:^|\s)#|\/\/|(?<=(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|choice|because|hint|reveal)) /i;
 
 export const splitStatements = (text: string): TypedStatement[] => text.split('\n').flatMap(splitLine);
 
