@@ -1,5 +1,5 @@
 // What is typed reaches the editor, whichever menu or button was used before.
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { momentAfter } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
@@ -84,6 +84,29 @@ test('a click reaches Build’s editor while a menu is open, and a line’s numb
     .click({ position: { x: 4, y: 4 } });
   await expectTyping(page);
   await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^1$/ }).click();
+  await expectTyping(page);
+});
+
+test('on a laptop, a pen keeps the cursor as the mouse does', async ({ playground, page }) => {
+  await playground.open(LINK);
+  await playground.show('Script');
+  const cdp = await page.context().newCDPSession(page);
+  const pressWithPen = async (control: Locator) => {
+    await control.hover();
+    const { x, y, width, height } = (await control.boundingBox())!;
+    const press = { x: x + width / 2, y: y + height / 2, button: 'left', clickCount: 1, pointerType: 'pen' } as const;
+    await cdp.send('Input.dispatchMouseEvent', { type: 'mousePressed', ...press });
+    await cdp.send('Input.dispatchMouseEvent', { type: 'mouseReleased', ...press });
+  };
+  await clickText(page);
+  await pressWithPen(button(page, 'Next line'));
+  await expectTyping(page);
+
+  await playground.scenarioButton.click();
+  await item(page, /^Write or open/).click();
+  await pressWithPen(item(page, 'New script'));
+  await expect(textOf(page)).toContainText('await answered');
+  await expect(textOf(page)).toBeFocused();
   await expectTyping(page);
 });
 

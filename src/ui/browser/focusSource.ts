@@ -1,6 +1,7 @@
 // How the focus got where it is: by pointer or by keyboard. After a click, Space should play or pause the run, not press the
 // clicked button again. `:focus-visible` can't tell the two apart: it matches as soon as a key is down.
 import { moveFocus } from './moveFocus.ts';
+import { matchesMedia } from './useMedia.ts';
 
 /** `escape`: closing a menu or dialog returned the focus to the button that opened it. */
 type FocusSource = 'pointer' | 'key' | 'escape';
@@ -44,8 +45,12 @@ export const isFocusedByTab = (): boolean => source === 'key' && sourceKey === '
 /** Returns what moved the focus last: the pointer, a key, or Escape. */
 export const focusSource = (): FocusSource => source;
 
-/** Whether the user's last input was a finger's or a pen's. Focusing a text would then open the keyboard on the screen. */
-export const isUsingTouch = (): boolean => latest === 'pointer' && latestPointerType !== 'mouse';
+/**
+ * Whether focusing a text now would open a keyboard on the screen: the last input was a finger's or a pen's, on a phone
+ * or a tablet. A laptop with a touch screen has real keys, whose letters would otherwise be taken as shortcuts.
+ */
+export const mayOpenKeyboard = (): boolean =>
+  latest === 'pointer' && latestPointerType !== 'mouse' && matchesMedia('(pointer: coarse)');
 
 /** Whether the user's last input was Escape. */
 export const isAfterEscape = (): boolean => latest === 'escape';

@@ -12,7 +12,7 @@ import { lineBreakpoint, lineOfBreakpoint, toggleBreakpoint } from '../../action
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
-import { isUsingTouch } from '../../browser/focusSource.ts';
+import { mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
 import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
@@ -83,7 +83,7 @@ export default function PlayScript(): ReactNode {
     cursorFollows.current = false;
     const last = lastScriptLine(text);
     // A phone's keyboard opens only when the text is tapped.
-    if (isUsingTouch()) field.current?.moveCursor(last);
+    if (mayOpenKeyboard()) field.current?.moveCursor(last);
     else field.current?.select({ line: last, column: Infinity, length: 0 });
     pageStore.setState({ sought: null });
   }, [wantsFocus, text]);

@@ -8,7 +8,7 @@ import { Annotation, Compartment, EditorState, type Extension, type StateEffect,
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type Ref, useCallback, useEffect, useImperativeHandle, useRef } from 'react';
 import { t } from '../../../translations/translate.ts';
-import { isUsingTouch } from '../../browser/focusSource.ts';
+import { mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { sharedEnds } from '../../script/textChanges.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { outerHistory, ownHistory } from './editorHistory.ts';
@@ -275,7 +275,7 @@ export default function CodeEditor(props: Props) {
  * A click that closes a menu goes to the text too, but a tap doesn't, because that would open a phone's keyboard.
  */
 function keepCursor(editor: EditorView): boolean {
-  if (document.activeElement?.closest('[role=menu]') && !isUsingTouch()) editor.focus();
+  if (document.activeElement?.closest('[role=menu]') && !mayOpenKeyboard()) editor.focus();
   return editor.hasFocus;
 }
 

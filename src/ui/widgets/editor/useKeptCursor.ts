@@ -1,7 +1,7 @@
 // Keeps the cursor in the text for whoever clicks the editor's buttons while typing. Otherwise, the next letters would
 // be taken as the page's shortcuts.
 import { type MouseEvent, type RefObject, useMemo } from 'react';
-import { isUsingTouch } from '../../browser/focusSource.ts';
+import { mayOpenKeyboard } from '../../browser/focusSource.ts';
 import type { InterruptedTyping } from '../interruptedTyping.ts';
 import type { CodeEditorHandle } from './CodeEditor.tsx';
 
@@ -21,7 +21,7 @@ function keepCursor(field: RefObject<CodeEditorHandle | null>): KeptCursor {
       const button = (press.target as Element).closest('button');
       if (button?.hasAttribute('aria-haspopup')) isInterrupted = isTyping;
       // A tap takes the focus, so that the keyboard uncovers the picture.
-      else if (isTyping && button && !isUsingTouch()) press.preventDefault();
+      else if (isTyping && button && !mayOpenKeyboard()) press.preventDefault();
     },
     resume() {
       const editor = isInterrupted ? field.current : null;
