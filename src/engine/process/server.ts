@@ -1,6 +1,5 @@
 // A server hosts a Raft core and a state machine. It carries out the core's output in a safe order: replies wait until the state
 // is persisted.
-
 import { NEVER, type NodeId } from '../../model/base/ids.ts';
 import type { Op } from '../../model/kv/kv.ts';
 import type { ClerkRequest, Envelope } from '../../model/network/message.ts';
