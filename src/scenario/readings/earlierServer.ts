@@ -91,12 +91,32 @@ const UPSETS: readonly string[] = [
   ...'crash restart partition timeout transfer remove demote replace recover nemesis drop delay switch'.split(' '),
 ];
 
+const asksForNewLeader = ({ typed }: Proposal): boolean =>
+  typed.some(({ rest }) => /\b((new|another) leader|leader change[sd])/.test(rest));
+
 /** For "a new leader", `let previous = leader` is the old one only if no time has passed since the fault. */
-export function judgeOldLeader({ statement, typed, above }: Proposal): Judgement {
-  if (!typed.some(({ rest }) => /\b(new|another) leader/.test(rest))) return null;
+export function judgeOldLeader(proposal: Proposal): Judgement {
+  if (!asksForNewLeader(proposal)) return null;
+  const { statement, above } = proposal;
   const start = above.findLastIndex((other) => isWaiting(other) && /\bleader\b(?!\.)/.test(other.rest)) + 1;
   const recent = [...above.slice(start), statement];
   const fault = recent.findIndex(({ keyword }) => UPSETS.includes(keyword));
   const isLate = fault >= 0 && recent.slice(fault + 1).some((other) => isWaiting(other) || other.hasTime);
   return isLate ? { code: 'old-leader' } : null;
+}
+
+/** The commands that can bring back a leader that was crashed, paused or disconnected. */
+const RETURNS: readonly string[] = ['restart', 'resume', 'connect', 'heal', 'nemesis'];
+
+/** Any leader is "a new leader" only while the old one stays away, and no fault has met its successor. */
+export function judgeAnyLeader(proposal: Proposal): Judgement {
+  const { statement, above } = proposal;
+  if (!asksForNewLeader(proposal) || !/^(not )?leader( within .*)?$/.test(statement.rest)) return null;
+  const fault = above.findLastIndex(
+    ({ keyword, rest }) => ['crash', 'pause', 'disconnect'].includes(keyword) && /^leader\b/.test(rest),
+  );
+  const later = above.slice(fault + 1).filter((line) => !isAboutClient(line));
+  const delay = later.findIndex((line) => isWaiting(line) || line.hasTime);
+  const isUpset = delay >= 0 && later.slice(delay).some(({ keyword }) => UPSETS.includes(keyword));
+  return isUpset || later.some(({ keyword }) => RETURNS.includes(keyword)) ? { code: 'old-leader' } : null;
 }

@@ -6,7 +6,7 @@ import type { Setup } from '../../model/scenario/setup.ts';
 import { isSlipFor } from '../closestWord.ts';
 import { parseCommand, setupsOf } from '../parse.ts';
 import { replaced } from '../repairs.ts';
-import { judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
+import { judgeAnyLeader, judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
 import { dropNoun, judgeNeighbours } from './nouns.ts';
 import type { Ambiguity, Judgement, Proposal } from './proposal.ts';
 import { judgeSides } from './sides.ts';
@@ -47,7 +47,7 @@ function judgeStatement(proposal: Proposal): Judgement {
   if (keyword === 'let') return judgeOldLeader(proposal) ?? dropNoun(proposal) ?? judgeNeighbours(proposal);
   const read = parseCommand(text, proposal.setup);
   // Of the other statements, only a check of a value ends with a selection.
-  if (!read.ok) return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : null;
+  if (!read.ok) return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : judgeAnyLeader(proposal);
   const { command } = read;
   const hasList = commandSelections(command).all.some((selection) => selection.length > 1);
   return (
@@ -56,6 +56,7 @@ function judgeStatement(proposal: Proposal): Judgement {
     (hasList ? judgeNeighbours(proposal) : null) ??
     judgeDraw(command.type, proposal) ??
     judgeSides(command, proposal) ??
+    judgeLearner(command, proposal) ??
     judgeDelete(command, proposal)
   );
 }
@@ -70,6 +71,14 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
   );
   const isSmall = /^[1-9]\d*$/.test(amount) && Number(amount) < LEAST_EVIDENT_MS;
   return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
+}
+
+/** Adding a voter as a learner demotes it, although a new server is meant. */
+function judgeLearner(command: Command, { above, setup }: Proposal): Judgement {
+  if (command.type !== 'add' || command.as !== 'learner') return null;
+  if (above.some(({ keyword }) => ['remove', 'replace', 'recover'].includes(keyword))) return null;
+  const isMember = command.nodes.some((node) => node.kind === 'id' && Number(node.id.slice(1)) <= setup.servers);
+  return isMember ? { code: 'which-server', command: 'add' } : null;
 }
 
 /** `delete n3` names no client, so it may be about the server. */

@@ -84,6 +84,9 @@ wiat 50 ⇒ wait 50
 put leader n1 ⇒ call c1 put leader n1
 delete x ⇒ call c1 delete x
 sleep 500 / wait 2 // short ⇒ wait 500 / wait 2 # short
+crash leader / crash any follower / restart c1 / wait 1s / expect new leader ⇒ crash leader / crash any follower / restart c1 / wait 1s / expect leader
+crash n1 / restart n1 / pause leader / await leader changes within 1s ⇒ crash n1 / restart n1 / pause leader / await leader within 1s
+remove n4 / add learner s4 ⇒ remove n4 / add n4 as learner
 partition leader | rest / await new leader ⇒ partition leader | rest / let previous = leader; await leader != $previous`),
 )('still corrects %s', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
 
@@ -109,6 +112,11 @@ add 2 servers ⇒ “spares 1”
 kill leader n1 ⇒ “leader” and “n1” are two selectors
 partition leader | rest / wait 1s / await new leader ⇒ “let old = leader” + “await leader != $old”
 transfer n3 / +500 await new leader ⇒ “let old = leader”
+pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader”
+disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
+crash leader / wait 1s / partition leader | rest / await new leader ⇒ “let old = leader”
+add learner s4 ⇒ “spares 1”
+add node 4 as learner ⇒ “spares 1”
 partition n1 and n2 ⇒ “partition n1, n2 | rest” + “cut n1 <> n2”
 partition n1 from n3 ⇒ “cut n1 <> n3”
 partition s1,s2 s3,s4,s5 ⇒ “partition n1, n2 | rest”
@@ -138,6 +146,15 @@ it('suggests no other word that would leave servers on no side', () => {
   const text = `${START}isolate leader`;
   const read = parse(text);
   expect(read.ok || adviceOn(text, read.errors)[0]?.message).toMatch(/Did you mean "disconnect"\?$/);
+});
+
+it('says where a new server’s role belongs', () => {
+  const text = 'raft 1\nspares 1\nawait leader\nadd learner n6';
+  const read = parse(text);
+  expect(read.ok || adviceOn(text, read.errors)[0]).toMatchObject({
+    message: 'Name the server first, and then its role.',
+    correction: { label: 'add n6 as learner' },
+  });
 });
 
 it('names “nodes” for a version that could be a number of servers', () => {
