@@ -105,18 +105,26 @@ export function judgeOldLeader(proposal: Proposal): Judgement {
   return isLate ? { code: 'old-leader' } : null;
 }
 
-/** The commands that can bring back a leader that was crashed, paused or disconnected. */
-const RETURNS: readonly string[] = ['restart', 'resume', 'connect', 'heal', 'nemesis'];
+/** Whether a line may unseat whoever leads then. A fault of a follower doesn't, but its timeout does. */
+const mayUnseat = (line: TypedStatement): boolean =>
+  UPSETS.includes(line.keyword) &&
+  !isAboutClient(line) &&
+  (line.keyword === 'timeout' || !/^(\d+ )?(followers?|down)$/.test(bareSelection(line)));
 
 /** Any leader is "a new leader" only while the old one stays away, and no fault has met its successor. */
 export function judgeAnyLeader(proposal: Proposal): Judgement {
   const { statement, above } = proposal;
   if (!asksForNewLeader(proposal) || !/^(not )?leader( within .*)?$/.test(statement.rest)) return null;
-  const fault = above.findLastIndex(
-    ({ keyword, rest }) => ['crash', 'pause', 'disconnect'].includes(keyword) && /^leader\b/.test(rest),
-  );
-  const later = above.slice(fault + 1).filter((line) => !isAboutClient(line));
-  const delay = later.findIndex((line) => isWaiting(line) || line.hasTime);
-  const isUpset = delay >= 0 && later.slice(delay).some(({ keyword }) => UPSETS.includes(keyword));
-  return isUpset || later.some(({ keyword }) => RETURNS.includes(keyword)) ? { code: 'old-leader' } : null;
+  const faults = [FAULTS.restart, FAULTS.resume, FAULTS.connect];
+  const faultOf = ({ keyword, rest }: TypedStatement): Fault | undefined =>
+    faults.find(([causes]) => causes.includes(keyword) && /^leader\b/.test(rest));
+  const [first, ...later] = above.slice(above.findLastIndex(faultOf));
+  const fault = first && faultOf(first);
+  if (!fault) return null;
+  const [, undo, end] = fault;
+  const mayBeBack =
+    above.some(({ keyword }) => keyword === 'nemesis') ||
+    later.some((line) => !isAboutClient(line) && (line.keyword === undo || end.test(`${line.keyword} ${line.rest}`)));
+  const firstWait = later.findIndex((line) => isWaiting(line) || line.hasTime);
+  return mayBeBack || (firstWait >= 0 && later.slice(firstWait).some(mayUnseat)) ? { code: 'old-leader' } : null;
 }

@@ -46,7 +46,7 @@ function judgeStatement(proposal: Proposal): Judgement {
   if (keyword === 'wait') return judgeWait(proposal);
   if (keyword === 'let') return judgeOldLeader(proposal) ?? dropNoun(proposal) ?? judgeNeighbours(proposal);
   const read = parseCommand(text, proposal.setup);
-  // Of the other statements, only a check of a value ends with a selection.
+  // Of the other statements, only a check of a value ends with a selection. Any check may be about the leader.
   if (!read.ok) return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : judgeAnyLeader(proposal);
   const { command } = read;
   const hasList = commandSelections(command).all.some((selection) => selection.length > 1);
@@ -56,7 +56,7 @@ function judgeStatement(proposal: Proposal): Judgement {
     (hasList ? judgeNeighbours(proposal) : null) ??
     judgeDraw(command.type, proposal) ??
     judgeSides(command, proposal) ??
-    judgeLearner(command, proposal) ??
+    judgeNewMember(command, proposal) ??
     judgeDelete(command, proposal)
   );
 }
@@ -73,12 +73,17 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
   return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
 }
 
-/** Adding a voter as a learner demotes it, although a new server is meant. */
-function judgeLearner(command: Command, { above, setup }: Proposal): Judgement {
-  if (command.type !== 'add' || command.as !== 'learner') return null;
-  if (above.some(({ keyword }) => ['remove', 'replace', 'recover'].includes(keyword))) return null;
-  const isMember = command.nodes.some((node) => node.kind === 'id' && Number(node.id.slice(1)) <= setup.servers);
-  return isMember ? { code: 'which-server', command: 'add' } : null;
+/** Adding a voter in another role demotes it, although a new server is meant. A server that was removed may return. */
+function judgeNewMember(command: Command, { statement, typed, above, setup }: Proposal): Judgement {
+  if (command.type !== 'add' || command.as === 'voter' || typed.some(({ rest }) => rest === statement.rest))
+    return null;
+  const removed = above
+    .filter(({ keyword }) => keyword === 'remove' || keyword === 'replace')
+    .flatMap(({ rest }) => rest.split(/\W+/));
+  const server = command.nodes
+    .flatMap((node) => (node.kind === 'id' ? [node.id] : []))
+    .find((id) => Number(id.slice(1)) <= setup.servers && !removed.includes(id));
+  return server ? { code: 'first-member', server, spare: `n${setup.servers + 1}` } : null;
 }
 
 /** `delete n3` names no client, so it may be about the server. */

@@ -21,6 +21,8 @@ export type Ambiguity = CodedUnion<{
   'second-draw': { noun: string };
   /** The old leader may be gone by the time of the line. */
   'old-leader': NoValues;
+  /** The server to add is a member from the start. `spare` is the first id that a spare gets. */
+  'first-member': { server: string; spare: string };
   /** Two selectors have only a space between them. */
   'side-by-side': { first: string; second: string };
   /** The partition wouldn't have two sides with all servers. `cut` is there if it names just two processes. */

@@ -86,6 +86,9 @@ delete x ⇒ call c1 delete x
 sleep 500 / wait 2 // short ⇒ wait 500 / wait 2 # short
 crash leader / crash any follower / restart c1 / wait 1s / expect new leader ⇒ crash leader / crash any follower / restart c1 / wait 1s / expect leader
 crash n1 / restart n1 / pause leader / await leader changes within 1s ⇒ crash n1 / restart n1 / pause leader / await leader within 1s
+cut n1 <> n2 / crash leader / heal / await new leader ⇒ cut n1 <> n2 / crash leader / heal / await leader
+crash leader / wait 1s / crash follower / remove down / await new leader ⇒ crash leader / wait 1s / crash any follower / remove down / await leader
+ad n4 as learner ⇒ add n4 as learner
 remove n4 / add learner s4 ⇒ remove n4 / add n4 as learner
 partition leader | rest / await new leader ⇒ partition leader | rest / let previous = leader; await leader != $previous`),
 )('still corrects %s', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
@@ -115,7 +118,10 @@ transfer n3 / +500 await new leader ⇒ “let old = leader”
 pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader”
 disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
 crash leader / wait 1s / partition leader | rest / await new leader ⇒ “let old = leader”
-add learner s4 ⇒ “spares 1”
+nemesis crash, restart / crash leader / wait 5s / await new leader ⇒ “let old = leader”
+add learner s4 ⇒ n4 is a member + n6 with “spares 1”
+add witness s4 ⇒ n4 is a member
+remove n2 / add learner s4 ⇒ n4 is a member
 add node 4 as learner ⇒ “spares 1”
 partition n1 and n2 ⇒ “partition n1, n2 | rest” + “cut n1 <> n2”
 partition n1 from n3 ⇒ “cut n1 <> n3”

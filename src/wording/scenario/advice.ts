@@ -43,7 +43,7 @@ function messageOf(error: ScenarioError, correction: Correction | null, line: st
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
-  if (error.code === 'singular' && correction?.label.includes(` as ${error.word}`))
+  if (error.code === 'singular' && error.command === 'add' && correction?.label.includes(` as ${error.word}`))
     return t`Name the server first, and then its role.`;
   // The parser's own message would advise the `any` that the correction has left out.
   if (error.code === 'singular' && correction && !error.command && !correction.label.includes(`any ${error.word}`))

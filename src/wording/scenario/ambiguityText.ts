@@ -22,6 +22,10 @@ export function ambiguityText(ambiguity: Ambiguity): string {
       const check = verbatim`await leader != $old`;
       return t`The leader may have changed by now. Write “${keep}” above the fault, and “${check}” here.`;
     }
+    case 'first-member': {
+      const { server, spare } = ambiguity;
+      return t`${server} is a member from the start. A new server is a spare, such as ${spare} with “spares 1” in the setup.`;
+    }
     case 'side-by-side': {
       const { first, second } = ambiguity;
       return t`“${first}” and “${second}” are two selectors. Write only one of them, or put a comma between them for both.`;
