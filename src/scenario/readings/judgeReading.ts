@@ -77,12 +77,14 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
 function judgeNewMember(command: Command, { statement, typed, above, setup }: Proposal): Judgement {
   if (command.type !== 'add' || command.as === 'voter' || typed.some(({ rest }) => rest === statement.rest))
     return null;
+  // A recovery removes the servers that it doesn't name.
+  if (above.some(({ keyword }) => keyword === 'recover')) return null;
   const removed = above
     .filter(({ keyword }) => keyword === 'remove' || keyword === 'replace')
     .flatMap(({ rest }) => rest.split(/\W+/));
   const server = command.nodes
     .flatMap((node) => (node.kind === 'id' ? [node.id] : []))
-    .find((id) => Number(id.slice(1)) <= setup.servers && !removed.includes(id));
+    .find((id) => id.startsWith('n') && Number(id.slice(1)) <= setup.servers && !removed.includes(id));
   return server ? { code: 'first-member', server, spare: `n${setup.servers + 1}` } : null;
 }
 

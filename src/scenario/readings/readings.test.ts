@@ -88,6 +88,8 @@ crash leader / crash any follower / restart c1 / wait 1s / expect new leader ⇒
 crash n1 / restart n1 / pause leader / await leader changes within 1s ⇒ crash n1 / restart n1 / pause leader / await leader within 1s
 cut n1 <> n2 / crash leader / heal / await new leader ⇒ cut n1 <> n2 / crash leader / heal / await leader
 crash leader / wait 1s / crash follower / remove down / await new leader ⇒ crash leader / wait 1s / crash any follower / remove down / await leader
+recover n4, n5 / add learner n1 ⇒ recover n4, n5 / add n1 as learner
+add learner c1 ⇒ add c1 as learner
 ad n4 as learner ⇒ add n4 as learner
 remove n4 / add learner s4 ⇒ remove n4 / add n4 as learner
 partition leader | rest / await new leader ⇒ partition leader | rest / let previous = leader; await leader != $previous`),
