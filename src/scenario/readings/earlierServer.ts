@@ -1,7 +1,7 @@
 // Judges the corrections of words that may refer to the server of an earlier line, as in `restart follower`.
 import type { CommandType } from '../../model/scenario/command.ts';
 import { isAimedCommand, UNDO_SELECTORS, type UndoCommand } from '../undoCommands.ts';
-import { addsDraw, type Judgement, type Proposal } from './proposal.ts';
+import { addsDraw, changesOnlyKeyword, type Judgement, type Proposal } from './proposal.ts';
 import type { TypedStatement } from './typedStatements.ts';
 
 /** The commands that cause a fault and that undo it, and the statements that end it on every server. */
@@ -23,9 +23,14 @@ const isAboutClient = ({ rest }: TypedStatement): boolean => /^c\d+$/.test(rest)
 
 const isWaiting = ({ keyword }: TypedStatement): boolean => ['wait', 'await', 'agree'].includes(keyword);
 
+const endsOnAll = ([, , end]: Fault, { keyword, rest }: TypedStatement): boolean => end.test(`${keyword} ${rest}`);
+
+const passesTime = (line: TypedStatement): boolean => isWaiting(line) || line.hasTime;
+
 /** Returns the statements that have caused a fault, or undone it on some servers, since it last ended on all. */
-function listFaultLines([causes, undo, end]: Fault, above: readonly TypedStatement[]): TypedStatement[] {
-  const start = above.findLastIndex(({ keyword, rest }) => end.test(`${keyword} ${rest}`)) + 1;
+function listFaultLines(fault: Fault, above: readonly TypedStatement[]): TypedStatement[] {
+  const [causes, undo] = fault;
+  const start = above.findLastIndex((line) => endsOnAll(fault, line)) + 1;
   const lines = above
     .slice(start)
     .filter((line) => (causes.includes(line.keyword) || line.keyword === undo) && !isAboutClient(line));
@@ -45,7 +50,7 @@ const bareSelection = ({ rest }: TypedStatement): string =>
  */
 export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
   const { statement, typed, above } = proposal;
-  if (!isAimedCommand(type) || typed.some(({ rest }) => rest === statement.rest)) return null;
+  if (!isAimedCommand(type) || changesOnlyKeyword(proposal)) return null;
   const lines = type === 'add' ? [] : listFaultLines(FAULTS[type], above);
   const [fault, other] = lines;
   const isLasting = lines.reduce((open, { keyword }) => (keyword === type ? Math.max(0, open - 1) : open + 1), 0) > 0;
@@ -54,7 +59,7 @@ export function judgeUndo(type: CommandType, proposal: Proposal): Judgement {
     fault &&
     type === 'mend' &&
     typed.every(({ keyword }) => keyword !== 'heal') &&
-    ![...above.slice(above.indexOf(fault) + 1), statement].some((line) => isWaiting(line) || line.hasTime);
+    ![...above.slice(above.indexOf(fault) + 1), statement].some(passesTime);
   if (!addsDraw(proposal) && !(isLasting && !isSameLeader && /\bleader\b/.test(statement.rest))) return null;
   const selection = bareSelection(statement);
   const isSame = fault && !other && bareSelection(fault) === selection && !/client|clerk|worker/.test(selection);
@@ -101,7 +106,7 @@ export function judgeOldLeader(proposal: Proposal): Judgement {
   const start = above.findLastIndex((other) => isWaiting(other) && /\bleader\b(?!\.)/.test(other.rest)) + 1;
   const recent = [...above.slice(start), statement];
   const fault = recent.findIndex(({ keyword }) => UPSETS.includes(keyword));
-  const isLate = fault >= 0 && recent.slice(fault + 1).some((other) => isWaiting(other) || other.hasTime);
+  const isLate = fault >= 0 && recent.slice(fault + 1).some(passesTime);
   return isLate ? { code: 'old-leader' } : null;
 }
 
@@ -111,20 +116,23 @@ const mayUnseat = (line: TypedStatement): boolean =>
   !isAboutClient(line) &&
   (line.keyword === 'timeout' || !/^(\d+ )?(followers?|down)$/.test(bareSelection(line)));
 
+/** Returns the fault with which a line crashes, pauses or disconnects the leader. */
+const faultOfLeader = ({ keyword, rest }: TypedStatement): Fault | undefined =>
+  [CRASH, FAULTS.resume, FAULTS.connect].find(([causes]) => causes.includes(keyword) && /^leader\b/.test(rest));
+
 /** Any leader is "a new leader" only while the old one stays away, and no fault has met its successor. */
 export function judgeAnyLeader(proposal: Proposal): Judgement {
   const { statement, above } = proposal;
   if (!asksForNewLeader(proposal) || !/^(not )?leader( within .*)?$/.test(statement.rest)) return null;
-  const faults = [FAULTS.restart, FAULTS.resume, FAULTS.connect];
-  const faultOf = ({ keyword, rest }: TypedStatement): Fault | undefined =>
-    faults.find(([causes]) => causes.includes(keyword) && /^leader\b/.test(rest));
-  const [first, ...later] = above.slice(above.findLastIndex(faultOf));
-  const fault = first && faultOf(first);
+  const faults = above.map(faultOfLeader);
+  const last = faults.findLastIndex(Boolean);
+  const fault = faults[last];
   if (!fault) return null;
-  const [, undo, end] = fault;
+  const [, undo] = fault;
+  const later = above.slice(last + 1);
   const mayBeBack =
     above.some(({ keyword }) => keyword === 'nemesis') ||
-    later.some((line) => !isAboutClient(line) && (line.keyword === undo || end.test(`${line.keyword} ${line.rest}`)));
-  const firstWait = later.findIndex((line) => isWaiting(line) || line.hasTime);
+    later.some((line) => !isAboutClient(line) && (line.keyword === undo || endsOnAll(fault, line)));
+  const firstWait = later.findIndex(passesTime);
   return mayBeBack || (firstWait >= 0 && later.slice(firstWait).some(mayUnseat)) ? { code: 'old-leader' } : null;
 }

@@ -8,7 +8,7 @@ import { parseCommand, setupsOf } from '../parse.ts';
 import { replaced } from '../repairs.ts';
 import { judgeAnyLeader, judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
 import { dropNoun, judgeNeighbours } from './nouns.ts';
-import type { Ambiguity, Judgement, Proposal } from './proposal.ts';
+import { type Ambiguity, changesOnlyKeyword, type Judgement, type Proposal } from './proposal.ts';
 import { judgeSides } from './sides.ts';
 import { splitStatements, type TypedStatement } from './typedStatements.ts';
 
@@ -74,9 +74,9 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
 }
 
 /** Adding a voter in another role demotes it, although a new server is meant. A server that was removed may return. */
-function judgeNewMember(command: Command, { statement, typed, above, setup }: Proposal): Judgement {
-  if (command.type !== 'add' || command.as === 'voter' || typed.some(({ rest }) => rest === statement.rest))
-    return null;
+function judgeNewMember(command: Command, proposal: Proposal): Judgement {
+  if (command.type !== 'add' || command.as === 'voter' || changesOnlyKeyword(proposal)) return null;
+  const { above, setup } = proposal;
   // A recovery removes the servers that it doesn't name.
   if (above.some(({ keyword }) => keyword === 'recover')) return null;
   const removed = above

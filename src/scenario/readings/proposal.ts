@@ -40,6 +40,10 @@ export type Judgement = Ambiguity | string | null;
 const countMatches = (statements: readonly TypedStatement[], pattern: RegExp): number =>
   statements.flatMap(({ rest }) => rest.match(pattern) ?? []).length;
 
+/** Whether the correction changes only the statement's first word. */
+export const changesOnlyKeyword = ({ typed, statement }: Proposal): boolean =>
+  typed.some(({ rest }) => rest === statement.rest);
+
 /** Whether the correction adds a random choice. */
 export const addsDraw = ({ typed, statement }: Proposal): boolean =>
   countMatches([statement], /\bany\b/g) > countMatches(typed, /\b(any|random)\b/g);
