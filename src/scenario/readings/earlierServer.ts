@@ -107,7 +107,7 @@ export function judgeOldLeader(proposal: Proposal): Judgement {
   const recent = [...above.slice(start), statement];
   const fault = recent.findIndex(({ keyword }) => UPSETS.includes(keyword));
   const isLate = fault >= 0 && recent.slice(fault + 1).some(passesTime);
-  return isLate ? { code: 'old-leader' } : null;
+  return isLate ? { code: 'old-leader', check: 'await leader != $old' } : null;
 }
 
 /** Whether a line may unseat whoever leads then. A fault of a follower doesn't, but its timeout does. */
@@ -134,5 +134,7 @@ export function judgeAnyLeader(proposal: Proposal): Judgement {
     above.some(({ keyword }) => keyword === 'nemesis') ||
     later.some((line) => !isAboutClient(line) && (line.keyword === undo || endsOnAll(fault, line)));
   const firstWait = later.findIndex(passesTime);
-  return mayBeBack || (firstWait >= 0 && later.slice(firstWait).some(mayUnseat)) ? { code: 'old-leader' } : null;
+  const mayBeUnseated = firstWait >= 0 && later.slice(firstWait).some(mayUnseat);
+  if (!mayBeBack && !mayBeUnseated) return null;
+  return { code: 'old-leader', check: statement.text.replace(/\bleader\b/i, () => 'leader != $old') };
 }

@@ -19,8 +19,8 @@ export type Ambiguity = CodedUnion<{
   'which-server': { command: AimedCommand };
   /** `any` would draw again, although the server of an earlier line may be meant. */
   'second-draw': { noun: string };
-  /** The old leader may be gone by the time of the line. */
-  'old-leader': NoValues;
+  /** The leader may have changed by the time of the line. `check` compares it with `$old`. */
+  'old-leader': { check: string };
   /** The server to add is a member from the start. `spare` is the first id that a spare gets. */
   'first-member': { server: string; spare: string };
   /** Two selectors have only a space between them. */

@@ -19,7 +19,7 @@ export function ambiguityText(ambiguity: Ambiguity): string {
     }
     case 'old-leader': {
       const keep = verbatim`let old = leader`;
-      const check = verbatim`await leader != $old`;
+      const { check } = ambiguity;
       return t`The leader may have changed by now. Write “${keep}” above the fault, and “${check}” here.`;
     }
     case 'first-member': {
