@@ -2,9 +2,11 @@
 
 import type { Command } from '../../model/scenario/command.ts';
 import { commandSelections } from '../../model/scenario/commandTargets.ts';
+import { processesOf } from '../../model/scenario/processes.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { isSlipFor } from '../closestWord.ts';
 import { parseCommand, setupsOf } from '../parse.ts';
+import { printCommand } from '../printCommand.ts';
 import { replaced } from '../repairs.ts';
 import { judgeAnyLeader, judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
 import { dropNoun, judgeNeighbours } from './nouns.ts';
@@ -82,10 +84,13 @@ function judgeNewMember(command: Command, proposal: Proposal): Judgement {
   const removed = above
     .filter(({ keyword }) => keyword === 'remove' || keyword === 'replace')
     .flatMap(({ rest }) => rest.split(/\W+/));
-  const server = command.nodes
-    .flatMap((node) => (node.kind === 'id' ? [node.id] : []))
-    .find((id) => id.startsWith('n') && Number(id.slice(1)) <= setup.servers && !removed.includes(id));
-  return server ? { code: 'first-member', server, spare: `n${setup.servers + 1}` } : null;
+  const named = command.nodes.flatMap((node) => (node.kind === 'id' ? [node.id] : []));
+  const processes = processesOf({ ...setup, spares: 1 }).filter((process) => process.kind === 'server');
+  const member = processes.find(({ id, isSpare }) => !isSpare && named.includes(id) && !removed.includes(id));
+  if (!member) return null;
+  const spare = processes.find(({ isSpare }) => isSpare);
+  const addSpare = spare ? printCommand({ ...command, nodes: [{ kind: 'id', id: spare.id }] }) : null;
+  return { code: 'initial-member', server: member.id, changeRole: printCommand(command), addSpare };
 }
 
 /** `delete n3` names no client, so it may be about the server. */

@@ -21,8 +21,8 @@ export type Ambiguity = CodedUnion<{
   'second-draw': { noun: string };
   /** The leader may have changed by the time of the line. `check` compares it with `$old`. */
   'old-leader': { check: string };
-  /** The server to add is a member from the start. `spare` is the first id that a spare gets. */
-  'first-member': { server: string; spare: string };
+  /** The server to add is a member from the start. `addSpare` is null in a sharded store, which has no spares. */
+  'initial-member': { server: string; changeRole: string; addSpare: string | null };
   /** Two selectors have only a space between them. */
   'side-by-side': { first: string; second: string };
   /** The partition wouldn't have two sides with all servers. `cut` is there if it names just two processes. */

@@ -121,8 +121,8 @@ pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader�
 disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
 crash leader / wait 1s / partition leader | rest / await new leader ⇒ “let old = leader”
 nemesis crash, restart / crash leader / wait 5s / await new leader ⇒ “let old = leader”
-add learner s4 ⇒ n4 is a member + n6 with “spares 1”
-add witness s4 ⇒ n4 is a member
+add learner s4 ⇒ n4 is a member + “add n4 as learner” + “spares 1” + “add n6 as learner”
+add witness s4 ⇒ n4 is a member + “add n6 as witness”
 remove n2 / add learner s4 ⇒ n4 is a member
 add node 4 as learner ⇒ “spares 1”
 partition n1 and n2 ⇒ “partition n1, n2 | rest” + “cut n1 <> n2”
@@ -155,6 +155,12 @@ it('suggests no other word that would leave servers on no side', () => {
   const read = parse(text);
   expect(read.ok || adviceOn(text, read.errors)[0]?.message).toMatch(/Did you mean "disconnect"\?$/);
 });
+
+it.each(['n4', 'n7'])('advises no spare for %s of a sharded store, which has none', (id) =>
+  expect(acceptAll(`add learner ${id}`, 'raft 1\nshards 4\n').message).toMatch(
+    new RegExp(`To change its role, write “add ${id} as learner”.$`),
+  ),
+);
 
 it('says where a new server’s role belongs', () => {
   const text = 'raft 1\nspares 1\nawait leader\nadd learner n6';

@@ -22,9 +22,12 @@ export function ambiguityText(ambiguity: Ambiguity): string {
       const { check } = ambiguity;
       return t`The leader may have changed by now. Write “${keep}” above the fault, and “${check}” here.`;
     }
-    case 'first-member': {
-      const { server, spare } = ambiguity;
-      return t`${server} is a member from the start. A new server is a spare, such as ${spare} with “spares 1” in the setup.`;
+    case 'initial-member': {
+      const { server, changeRole, addSpare } = ambiguity;
+      return sentences(
+        t`${server} is a member from the start. To change its role, write “${changeRole}”.`,
+        addSpare && t`To add a new server, write “${addSpare}”, which needs a spare, such as “spares 1” in the setup.`,
+      );
     }
     case 'side-by-side': {
       const { first, second } = ambiguity;
