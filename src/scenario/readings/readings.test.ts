@@ -116,6 +116,9 @@ add server ⇒ “spares 1” + “add n6”
 add 2 servers ⇒ “spares 1”
 kill leader n1 ⇒ “leader” and “n1” are two selectors
 partition leader | rest / wait 1s / await new leader ⇒ “let old = leader” + “await leader != $old”
+crash leader / restart down / expect no new leader ⇒ “expect not leader != $old” here
+crash leader / restart down / await new leader within 2s ⇒ “await leader != $old within 2s” here
+crash leader / by hand / @1s restart down / @2s expect new leader ⇒ “expect leader != $old” here
 transfer n3 / +500 await new leader ⇒ “let old = leader”
 pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader”
 disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
@@ -209,6 +212,35 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
     });
     fc.assert(isSafe, runs);
     expect(repaired).toBeGreaterThan(runs.numRuns / 2);
+  });
+
+const leaderFault = fc.constantFrom('crash leader', 'pause leader', 'disconnect leader', 'partition leader | rest');
+const laterLine = fc.constantFrom(
+  ...'wait 10,wait 600,await leader,restart down,resume servers,connect disconnected,heal,crash any follower'.split(
+    ',',
+  ),
+);
+
+for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
+  it(`a corrected wait for a new leader never ends at the old one (${runs.numRuns} scripts)`, suite, () => {
+    let compared = 0;
+    const lines = fc.array(laterLine, { maxLength: 3 });
+    const isNew = fc.property(fc.nat(999), leaderFault, lines, (seed, fault, later) => {
+      const start = `raft 1\nseed ${seed}\nawait leader\n`;
+      const corrected = acceptAll([fault, ...later, 'await new leader'].join(' / '), start);
+      if (!corrected.read.ok) return;
+      const script = corrected.lines.replaceAll(' / ', '\n');
+      const passes = (check: string) => {
+        const read = parse(`${start}let old = leader\n${script}\n${check}\nend`);
+        return read.ok && runHeadless(read.scenario, { until: null }).ok;
+      };
+      // A wait that fails misleads nobody.
+      if (!passes('')) return;
+      compared++;
+      expect(passes('expect leader != $old'), corrected.lines).toBe(true);
+    });
+    fc.assert(isNew, runs);
+    expect(compared).toBeGreaterThan(runs.numRuns / 4);
   });
 
 it('corrects the statements of one line as it does those of several', () => {
