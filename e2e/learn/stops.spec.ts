@@ -216,3 +216,21 @@ test('a stop that is chosen while a link is on its way to another is the one tha
   await page.waitForFunction(() => history.state !== null);
   await expect(dot).toHaveAttribute('aria-current', 'step');
 });
+
+test('logs that appear just before the window reports its new size fit that size', async ({ playground, page }) => {
+  await page.addInitScript(() =>
+    addEventListener('resize', (event) => 'isLate' in window && event.isTrusted && event.stopImmediatePropagation()),
+  );
+  await page.setViewportSize(SCREENS.projector);
+  await playground.open('#v=1&p=lose-a-change&stop=5');
+  await playground.presentInWindow();
+  await expect(page.locator('.lesson-list span')).toHaveCSS('font-size', '0px');
+  await expectCleanLayout(page, 'before');
+  await expect(page.locator('.learn-logs')).toHaveCount(0);
+  await page.evaluate(() => Object.assign(window, { isLate: true }));
+  await page.setViewportSize(SCREENS.wideProjector);
+  await lookAtStop(page, 1, [], 0);
+  await expect(page.locator('.learn-logs table')).toBeVisible();
+  await page.evaluate(() => dispatchEvent(new Event('resize')));
+  await expectCleanLayout(page, 'after');
+});

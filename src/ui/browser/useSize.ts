@@ -15,6 +15,8 @@ export function useSize<E extends HTMLElement>(posterPart?: keyof Prerender['siz
     const element = ref.current;
     if (!element) return;
     const measure = () => {
+      // The window may have a new size whose `resize` event hasn't come yet. The font size must match the measured size.
+      forgetUnit();
       const { clientWidth: width, clientHeight: height } = element;
       setSize((was) => (was.width === width && was.height === height ? was : { width, height }));
     };
@@ -26,7 +28,7 @@ export function useSize<E extends HTMLElement>(posterPart?: keyof Prerender['siz
   return [ref, size];
 }
 
-/** Cached until the window is resized, because reading the font size forces a style recalculation. */
+/** Cached until the window is resized or an element is measured, because reading the font size forces a style recalculation. */
 let unit: number | null = null;
 
 /** Returns the root font size divided by 16 px: normally 1, and more on large screens. */
