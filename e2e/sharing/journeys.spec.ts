@@ -288,6 +288,49 @@ test('going to the address of a playing run keeps the run, but a new tab starts 
   await expect(page.locator('.lesson-text')).toBeVisible();
 });
 
+/** Makes the tab's history so long that a further entry doesn't change its length. Chromium keeps 50 entries. */
+async function fillHistory({ page }: Playground): Promise<void> {
+  for (let i = 0; i < 50; i++) await page.goto(`about:blank#${i}`);
+}
+
+test('a link that is opened again shows its moment, also when the tab’s history is full', async ({
+  playground,
+  page,
+}) => {
+  const link = '#v=1&p=figure-8&at=145.660';
+  // The address stays as it is, as for a user who leaves before its next update.
+  await page.addInitScript(() => {
+    const replace = history.replaceState.bind(history);
+    history.replaceState = (state, unused) => replace(state, unused);
+  });
+  await fillHistory(playground);
+  await playground.open(link);
+  await page.waitForFunction(() => history.state !== null);
+  await playground.showDetails();
+  await playground.transport('One step back').click();
+  await playground.atStep(144);
+  await page.goto('about:blank');
+  await playground.open(link);
+  await playground.atStep(145);
+});
+
+test('a paused run stays the user’s own if going to its address loads the page anew', async ({ playground, page }) => {
+  await fillHistory(playground);
+  await playground.open('');
+  await playground.area('Play');
+  await expect(playground.scenarioButton).toContainText('Your cluster');
+  await playground.command('crash n2');
+  await expect(playground.story).toContainText('You crashed');
+  await playground.standsStill();
+  await expect(page).toHaveURL(/&[st]=/);
+  await page.evaluate(() => dispatchEvent(new Event('blur')));
+  const address = page.url();
+  // WebKit loads the same URL anew, even with a fragment. With a full history, this detour looks the same to the page.
+  await page.goto('about:blank');
+  await page.goto(address);
+  await expect(playground.story).toContainText('You crashed');
+});
+
 test('going to the address of a paused run leaves it the user’s own', async ({ playground, page }) => {
   await playground.open('');
   await playground.area('Play');

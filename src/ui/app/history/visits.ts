@@ -203,7 +203,9 @@ export function watchVisits(): void {
   updateAddress = watchAddressBar(mayUpdateAddress);
   addEventListener('pagehide', () => {
     writeStorage(STORAGE_KEYS.unloadedEntry, String(entry));
-    writeStorage(STORAGE_KEYS.unloadedPlace, placeInHistory());
+    // The address may still link to an earlier moment. Going to that link again must open that moment.
+    const isCurrent = location.hash === '' || isShownFragment(location.hash);
+    writeStorage(STORAGE_KEYS.unloadedPlace, isCurrent ? placeInHistory() : null);
   });
   for (const type of ['pointerdown', 'keydown', 'click', 'drop']) {
     addEventListener(

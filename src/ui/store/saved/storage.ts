@@ -45,7 +45,7 @@ export const STORAGE_KEYS = {
   allowedCode: sessionKey('allowed-code'),
   /** The number of the history entry that was shown when the page was unloaded. */
   unloadedEntry: sessionKey('unloaded-entry'),
-  /** The `placeInHistory` at which the page was unloaded. */
+  /** The `placeInHistory` at which the page was unloaded, unless its URL linked to something other than what was shown. */
   unloadedPlace: sessionKey('unloaded-place'),
   /** The number of the last history entry that the page has added in this tab. */
   lastEntry: sessionKey('last-entry'),
