@@ -324,11 +324,22 @@ test('a paused run stays the user’s own if going to its address loads the page
   await playground.standsStill();
   await expect(page).toHaveURL(/&[st]=/);
   await page.evaluate(() => dispatchEvent(new Event('blur')));
-  const address = page.url();
+  const [address, step] = [page.url(), await playground.step()];
   // WebKit loads the same URL anew, even with a fragment. With a full history, this detour looks the same to the page.
-  await page.goto('about:blank');
-  await page.goto(address);
-  await expect(playground.story).toContainText('You crashed');
+  const loadAnew = async () => {
+    await page.goto('about:blank');
+    await page.goto(address);
+    await expect(playground.story).toContainText('You crashed');
+    await expect(playground.root).toHaveAttribute('data-step', String(step));
+  };
+  // Without its 400 ms timer, the page that's loaded first never updates its address, as if the user left at once.
+  await page.addInitScript(() => {
+    const start = setTimeout;
+    Object.assign(window, { setTimeout: (run: () => void, ms: number) => (ms === 400 ? 0 : start(run, ms)) });
+  });
+  await loadAnew();
+  await playground.standsStill();
+  await loadAnew();
 });
 
 test('going to the address of a paused run leaves it the user’s own', async ({ playground, page }) => {

@@ -17,6 +17,10 @@ export function isShownFragment(hash: string): boolean {
   return hash !== '' && !keepsTypedAddress(state) && hash === writtenFragment && hash === addressFragment(state);
 }
 
+/** Whether the address still links to something that was shown earlier. */
+export const isAddressOutdated = (): boolean =>
+  location.hash !== '' && location.hash !== addressFragment(pageStore.getState());
+
 /** Starts the updates, and returns a function that asks for one. None is made while `mayUpdate` is false. */
 export function watchAddressBar(mayUpdate: () => boolean): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;

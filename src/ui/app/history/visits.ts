@@ -27,7 +27,7 @@ import { showArea } from '../../store/view.ts';
 import { applyLanguageFromUrl } from '../language.ts';
 import { openFromUrl, servedFileToken } from '../openFromUrl.ts';
 import { session } from '../pageSession.ts';
-import { isShownFragment, watchAddressBar } from './addressBar.ts';
+import { isAddressOutdated, isShownFragment, watchAddressBar } from './addressBar.ts';
 import { keepRun } from './areaRuns.ts';
 import { toFile } from './keptLogs.ts';
 import { pendingNavigation, queueNavigation } from './navigationQueue.ts';
@@ -203,9 +203,8 @@ export function watchVisits(): void {
   updateAddress = watchAddressBar(mayUpdateAddress);
   addEventListener('pagehide', () => {
     writeStorage(STORAGE_KEYS.unloadedEntry, String(entry));
-    // The address may still link to an earlier moment. Going to that link again must open that moment.
-    const isCurrent = location.hash === '' || isShownFragment(location.hash);
-    writeStorage(STORAGE_KEYS.unloadedPlace, isCurrent ? placeInHistory() : null);
+    // Going to a link to an earlier moment must open that moment, so it mustn't count as a reload.
+    writeStorage(STORAGE_KEYS.unloadedPlace, isAddressOutdated() ? null : placeInHistory());
   });
   for (const type of ['pointerdown', 'keydown', 'click', 'drop']) {
     addEventListener(
