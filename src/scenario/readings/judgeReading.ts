@@ -2,15 +2,15 @@
 
 import type { Command } from '../../model/scenario/command.ts';
 import { commandSelections } from '../../model/scenario/commandTargets.ts';
-import { processesOf } from '../../model/scenario/processes.ts';
-import type { Setup } from '../../model/scenario/setup.ts';
+import { processesOf, serverIds } from '../../model/scenario/processes.ts';
+import { SETUP_OPTIONS, type Setup } from '../../model/scenario/setup.ts';
 import { isSlipFor } from '../closestWord.ts';
 import { parseCommand, setupsOf } from '../parse.ts';
 import { printCommand } from '../printCommand.ts';
 import { replaced } from '../repairs.ts';
 import { judgeAnyLeader, judgeDraw, judgeOldLeader, judgeUndo } from './earlierServer.ts';
 import { dropNoun, judgeNeighbours } from './nouns.ts';
-import { type Ambiguity, changesOnlyKeyword, type Judgement, type Proposal } from './proposal.ts';
+import type { Ambiguity, Judgement, Proposal } from './proposal.ts';
 import { judgeSides } from './sides.ts';
 import { splitStatements, type TypedStatement } from './typedStatements.ts';
 
@@ -75,22 +75,37 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
   return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
 }
 
+/** Whether the typed line already has the servers before `as`, so that only a word was misspelt. */
+function keepsServersAndAs({ typed, statement }: Proposal): boolean {
+  const [servers] = statement.rest.split(' as ');
+  return typed.some(({ rest }) => rest.startsWith(`${servers} as `));
+}
+
+const listWordsAfter = (keywords: readonly string[], lines: readonly TypedStatement[]): string[] =>
+  lines.filter(({ keyword }) => keywords.includes(keyword)).flatMap(({ rest }) => rest.split(/\W+/));
+
 /** Adding a voter in another role demotes it, although a new server is meant. A server that was removed may return. */
 function judgeNewMember(command: Command, proposal: Proposal): Judgement {
-  if (command.type !== 'add' || command.as === 'voter' || changesOnlyKeyword(proposal)) return null;
+  if (command.type !== 'add' || command.as === 'voter' || keepsServersAndAs(proposal)) return null;
   const { above, setup } = proposal;
   // A recovery removes the servers that it doesn't name.
   if (above.some(({ keyword }) => keyword === 'recover')) return null;
-  const removed = above
-    .filter(({ keyword }) => keyword === 'remove' || keyword === 'replace')
-    .flatMap(({ rest }) => rest.split(/\W+/));
+  const removed = listWordsAfter(['remove', 'replace'], above);
+  const added = listWordsAfter(['add', 'replace'], above);
   const named = command.nodes.flatMap((node) => (node.kind === 'id' ? [node.id] : []));
-  const processes = processesOf({ ...setup, spares: 1 }).filter((process) => process.kind === 'server');
+  const [, mostSpares] = SETUP_OPTIONS.spares.bounds;
+  const spares = Math.min(setup.spares + 1, mostSpares);
+  const processes = processesOf({ ...setup, spares }).filter((process) => process.kind === 'server');
   const member = processes.find(({ id, isSpare }) => !isSpare && named.includes(id) && !removed.includes(id));
   if (!member) return null;
-  const spare = processes.find(({ isSpare }) => isSpare);
-  const addSpare = spare ? printCommand({ ...command, nodes: [{ kind: 'id', id: spare.id }] }) : null;
-  return { code: 'initial-member', server: member.id, changeRole: printCommand(command), addSpare };
+  const spare = processes.find(({ id, isSpare }) => isSpare && !added.includes(id));
+  return {
+    code: 'initial-member',
+    server: member.id,
+    changeRole: printCommand(command),
+    addSpare: spare ? printCommand({ ...command, nodes: [{ kind: 'id', id: spare.id }] }) : null,
+    setupLine: spare && !serverIds(setup).includes(spare.id) ? `spares ${spares}` : null,
+  };
 }
 
 /** `delete n3` names no client, so it may be about the server. */

@@ -91,6 +91,8 @@ crash leader / wait 1s / crash follower / remove down / await new leader ⇒ cra
 recover n4, n5 / add learner n1 ⇒ recover n4, n5 / add n1 as learner
 add learner c1 ⇒ add c1 as learner
 ad n4 as learner ⇒ add n4 as learner
+add n4 as leaner ⇒ add n4 as learner
+add n4, n5 as witnes ⇒ add n4, n5 as witness
 remove n4 / add learner s4 ⇒ remove n4 / add n4 as learner
 partition leader | rest / await new leader ⇒ partition leader | rest / let previous = leader; await leader != $previous`),
 )('still corrects %s', (typed, meant) => expect(acceptAll(typed).lines).toBe(meant));
@@ -119,6 +121,7 @@ partition leader | rest / wait 1s / await new leader ⇒ “let old = leader” 
 crash leader / restart down / expect no new leader ⇒ “expect not leader != $old” here
 crash leader / restart down / await new leader within 2s ⇒ “await leader != $old within 2s” here
 crash leader / by hand / @1s restart down / @2s expect new leader ⇒ “expect leader != $old” here
+partition leader | rest / wait 1s / await new leader within 2s ⇒ “await leader != $old within 2s” here
 transfer n3 / +500 await new leader ⇒ “let old = leader”
 pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader”
 disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
@@ -164,6 +167,14 @@ it.each(['n4', 'n7'])('advises no spare for %s of a sharded store, which has non
     new RegExp(`To change its role, write “add ${id} as learner”.$`),
   ),
 );
+
+it.each([
+  ['spares 2', 'write “add n7 as learner”.'],
+  ['spares 1', 'write “add n7 as learner”. It needs “spares 2” in the setup.'],
+])('advises a spare that no earlier line adds, with %s', (setup, ending) => {
+  const { message } = acceptAll('add n6 / wait 1s / add learner n4', `raft 1\n${setup}\nawait leader\n`);
+  expect(message?.slice(-ending.length)).toBe(ending);
+});
 
 it('says where a new server’s role belongs', () => {
   const text = 'raft 1\nspares 1\nawait leader\nadd learner n6';

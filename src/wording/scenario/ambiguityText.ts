@@ -23,10 +23,11 @@ export function ambiguityText(ambiguity: Ambiguity): string {
       return t`The leader may have changed by now. Write “${keep}” above the fault, and “${check}” here.`;
     }
     case 'initial-member': {
-      const { server, changeRole, addSpare } = ambiguity;
+      const { server, changeRole, addSpare, setupLine } = ambiguity;
       return sentences(
         t`${server} is a member from the start. To change its role, write “${changeRole}”.`,
-        addSpare && t`To add a new server, write “${addSpare}”, which needs a spare, such as “spares 1” in the setup.`,
+        addSpare && t`To add a new server, write “${addSpare}”.`,
+        setupLine && t`It needs “${setupLine}” in the setup.`,
       );
     }
     case 'side-by-side': {
@@ -66,7 +67,7 @@ function sameServerText(noun: string): string {
 /** Says how to select the server that such a command is meant for. */
 export function aimedCommandText(command: AimedCommand): string {
   if (command === 'add')
-    return t`Only a spare can be added. With five servers, write “spares 1” in the setup, and “add n6” here.`;
+    return t`A new server must be a spare. With five servers, write “spares 1” in the setup, and “add n6” here.`;
   if (command === 'mend') return sentences(t`Write “heal” to end all cuts.`, sameServerText('follower'));
   const line = verbatim`${command} ${UNDO_SELECTORS[command]}`;
   switch (command) {
