@@ -101,14 +101,13 @@ const asksForNewLeader = ({ typed }: Proposal): boolean =>
 
 /** For "a new leader", `let previous = leader` is the old one only if no time has passed since the fault. */
 export function judgeOldLeader(proposal: Proposal): Judgement {
-  if (!asksForNewLeader(proposal)) return null;
-  const { statement, typed, above } = proposal;
+  const { statement, above } = proposal;
+  if (!asksForNewLeader(proposal) || !statement.rest.startsWith('leader != $previous')) return null;
   const start = above.findLastIndex((other) => isWaiting(other) && /\bleader\b(?!\.)/.test(other.rest)) + 1;
-  const recent = [...above.slice(start), statement];
+  const recent = above.slice(start);
   const fault = recent.findIndex(({ keyword }) => UPSETS.includes(keyword));
   const isLate = fault >= 0 && recent.slice(fault + 1).some(passesTime);
-  const [limit = ''] = typed.flatMap(({ rest }) => rest.match(/ within .+/) ?? []);
-  return isLate ? { code: 'old-leader', check: `await leader != $old${limit}` } : null;
+  return isLate ? { code: 'old-leader', check: statement.text.replace('$previous', () => '$old') } : null;
 }
 
 /** Whether a line may unseat whoever leads then. A fault of a follower doesn't, but its timeout does. */

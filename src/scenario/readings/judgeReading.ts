@@ -2,7 +2,7 @@
 
 import type { Command } from '../../model/scenario/command.ts';
 import { commandSelections } from '../../model/scenario/commandTargets.ts';
-import { processesOf, serverIds } from '../../model/scenario/processes.ts';
+import { processesOf } from '../../model/scenario/processes.ts';
 import { SETUP_OPTIONS, type Setup } from '../../model/scenario/setup.ts';
 import { isSlipFor } from '../closestWord.ts';
 import { parseCommand, setupsOf } from '../parse.ts';
@@ -46,10 +46,11 @@ export function judgeReading(typedLine: string, proposedLine: string, textAbove:
 function judgeStatement(proposal: Proposal): Judgement {
   const { keyword, rest, text } = proposal.statement;
   if (keyword === 'wait') return judgeWait(proposal);
-  if (keyword === 'let') return judgeOldLeader(proposal) ?? dropNoun(proposal) ?? judgeNeighbours(proposal);
+  if (keyword === 'let') return dropNoun(proposal) ?? judgeNeighbours(proposal);
   const read = parseCommand(text, proposal.setup);
   // Of the other statements, only a check of a value ends with a selection. Any check may be about the leader.
-  if (!read.ok) return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : judgeAnyLeader(proposal);
+  if (!read.ok)
+    return /\bvalue .* on /.test(rest) ? dropNoun(proposal) : (judgeOldLeader(proposal) ?? judgeAnyLeader(proposal));
   const { command } = read;
   const hasList = commandSelections(command).all.some((selection) => selection.length > 1);
   return (
@@ -94,18 +95,17 @@ function judgeNewMember(command: Command, proposal: Proposal): Judgement {
   const added = listWordsAfter(['add', 'replace'], above);
   const named = command.nodes.flatMap((node) => (node.kind === 'id' ? [node.id] : []));
   const [, mostSpares] = SETUP_OPTIONS.spares.bounds;
-  const spares = Math.min(setup.spares + 1, mostSpares);
-  const processes = processesOf({ ...setup, spares }).filter((process) => process.kind === 'server');
+  const processes = processesOf({ ...setup, spares: mostSpares }).filter((process) => process.kind === 'server');
   const member = processes.find(({ id, isSpare }) => !isSpare && named.includes(id) && !removed.includes(id));
   if (!member) return null;
-  const spare = processes.find(({ id, isSpare }) => isSpare && !added.includes(id));
-  return {
-    code: 'initial-member',
-    server: member.id,
-    changeRole: printCommand(command),
-    addSpare: spare ? printCommand({ ...command, nodes: [{ kind: 'id', id: spare.id }] }) : null,
-    setupLine: spare && !serverIds(setup).includes(spare.id) ? `spares ${spares}` : null,
-  };
+  const free = processes
+    .filter(({ isSpare }) => isSpare)
+    .map(({ id }, i) => ({ id, setupLine: `spares ${i + 1}` }))
+    .find(({ id }) => !added.includes(id));
+  const addSpare = free
+    ? { line: printCommand({ ...command, nodes: [{ kind: 'id', id: free.id }] }), setupLine: free.setupLine }
+    : null;
+  return { code: 'initial-member', server: member.id, changeRole: printCommand(command), addSpare };
 }
 
 /** `delete n3` names no client, so it may be about the server. */

@@ -21,11 +21,8 @@ export type Ambiguity = CodedUnion<{
   'second-draw': { noun: string };
   /** The leader may have changed by the time of the line. `check` compares it with `$old`. */
   'old-leader': { check: string };
-  /**
-   * The server to add is a member from the start. `addSpare` is null if there can be no further spare, as in a sharded
-   * store. `setupLine` creates that spare, and is null if the setup has it.
-   */
-  'initial-member': { server: string; changeRole: string; addSpare: string | null; setupLine: string | null };
+  /** The server to add is a member from the start. `addSpare` is null if no spare is possible, as in a sharded store. */
+  'initial-member': { server: string; changeRole: string; addSpare: { line: string; setupLine: string } | null };
   /** Two selectors have only a space between them. */
   'side-by-side': { first: string; second: string };
   /** The partition wouldn't have two sides with all servers. `cut` is there if it names just two processes. */

@@ -122,6 +122,9 @@ crash leader / restart down / expect no new leader ⇒ “expect not leader != $
 crash leader / restart down / await new leader within 2s ⇒ “await leader != $old within 2s” here
 crash leader / by hand / @1s restart down / @2s expect new leader ⇒ “expect leader != $old” here
 partition leader | rest / wait 1s / await new leader within 2s ⇒ “await leader != $old within 2s” here
+partition leader | rest / wait 1s / await new leader in 20s ⇒ “await leader != $old within 20s” here
+partition leader | rest / wait 1s / awiat answered within 3s; await new leader ⇒ “await leader != $old” here
+add learner n4, n6 ⇒ “spares 1”
 transfer n3 / +500 await new leader ⇒ “let old = leader”
 pause leader / wait 10 / resume n2 / expect new leader ⇒ “let old = leader”
 disconnect leader / heal / await leader changes within 1s ⇒ “let old = leader”
@@ -168,12 +171,9 @@ it.each(['n4', 'n7'])('advises no spare for %s of a sharded store, which has non
   ),
 );
 
-it.each([
-  ['spares 2', 'write “add n7 as learner”.'],
-  ['spares 1', 'write “add n7 as learner”. It needs “spares 2” in the setup.'],
-])('advises a spare that no earlier line adds, with %s', (setup, ending) => {
-  const { message } = acceptAll('add n6 / wait 1s / add learner n4', `raft 1\n${setup}\nawait leader\n`);
-  expect(message?.slice(-ending.length)).toBe(ending);
+it.each([1, 2, 3])('advises a spare that no earlier line adds, with %i in the setup', (spares) => {
+  const { message } = acceptAll('add n6 / wait 1s / add learner n4', `raft 1\nspares ${spares}\nawait leader\n`);
+  expect(message).toContain('write “add n7 as learner”, which needs “spares 2” or more in the setup.');
 });
 
 it('says where a new server’s role belongs', () => {

@@ -23,11 +23,10 @@ export function ambiguityText(ambiguity: Ambiguity): string {
       return t`The leader may have changed by now. Write “${keep}” above the fault, and “${check}” here.`;
     }
     case 'initial-member': {
-      const { server, changeRole, addSpare, setupLine } = ambiguity;
+      const { server, changeRole, addSpare } = ambiguity;
       return sentences(
         t`${server} is a member from the start. To change its role, write “${changeRole}”.`,
-        addSpare && t`To add a new server, write “${addSpare}”.`,
-        setupLine && t`It needs “${setupLine}” in the setup.`,
+        addSpare && addSpareText(addSpare.line, addSpare.setupLine),
       );
     }
     case 'side-by-side': {
@@ -57,6 +56,10 @@ export function ambiguityText(ambiguity: Ambiguity): string {
       return t`To take a server out of the cluster, write “${remove}”.`;
     }
   }
+}
+
+function addSpareText(line: string, setupLine: string): string {
+  return t`To add a new server, write “${line}”, which needs “${setupLine}” or more in the setup.`;
 }
 
 function sameServerText(noun: string): string {
