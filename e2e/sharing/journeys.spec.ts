@@ -314,15 +314,20 @@ test('a link that is opened again shows its moment, also when the tab’s histor
   await playground.atStep(145);
 });
 
-test('a paused run stays the user’s own if going to its address loads the page anew', async ({ playground, page }) => {
-  await fillHistory(playground);
+/** Crashes a server in Play, and waits until the address links to that run. */
+async function startOwnPausedRun(playground: Playground): Promise<void> {
   await playground.open('');
   await playground.area('Play');
   await expect(playground.scenarioButton).toContainText('Your cluster');
   await playground.command('crash n2');
   await expect(playground.story).toContainText('You crashed');
   await playground.standsStill();
-  await expect(page).toHaveURL(/&[st]=/);
+  await expect(playground.page).toHaveURL(/&[st]=/);
+}
+
+test('a paused run stays the user’s own if going to its address loads the page anew', async ({ playground, page }) => {
+  await fillHistory(playground);
+  await startOwnPausedRun(playground);
   await page.evaluate(() => dispatchEvent(new Event('blur')));
   const [address, step] = [page.url(), await playground.step()];
   // WebKit loads the same URL anew, even with a fragment. With a full history, this detour looks the same to the page.
@@ -330,9 +335,9 @@ test('a paused run stays the user’s own if going to its address loads the page
     await page.goto('about:blank');
     await page.goto(address);
     await expect(playground.story).toContainText('You crashed');
-    await expect(playground.root).toHaveAttribute('data-step', String(step));
+    await playground.atStep(step);
   };
-  // Without its 400 ms timer, the page that's loaded first never updates its address, as if the user left at once.
+  // Dropping the timer of `UPDATE_INTERVAL_MS` keeps the page from updating its address, as if the user left at once.
   await page.addInitScript(() => {
     const start = setTimeout;
     Object.assign(window, { setTimeout: (run: () => void, ms: number) => (ms === 400 ? 0 : start(run, ms)) });
@@ -343,13 +348,7 @@ test('a paused run stays the user’s own if going to its address loads the page
 });
 
 test('going to the address of a paused run leaves it the user’s own', async ({ playground, page }) => {
-  await playground.open('');
-  await playground.area('Play');
-  await expect(playground.scenarioButton).toContainText('Your cluster');
-  await playground.command('crash n2');
-  await expect(playground.story).toContainText('You crashed');
-  await playground.standsStill();
-  await expect(page).toHaveURL(/&[st]=/);
+  await startOwnPausedRun(playground);
   await page.evaluate(
     () =>
       new Promise((resolve) => {
