@@ -17,7 +17,7 @@ export function isShownFragment(hash: string): boolean {
   return hash !== '' && !keepsTypedAddress(state) && hash === writtenFragment && hash === addressFragment(state);
 }
 
-/** Whether the address still links to something that was shown earlier. */
+/** Whether the address links to something other than what is shown. Unlike `isShownFragment`, this needs no earlier update. */
 export const isAddressOutdated = (): boolean =>
   location.hash !== '' && location.hash !== addressFragment(pageStore.getState());
 

@@ -203,7 +203,7 @@ export function watchVisits(): void {
   updateAddress = watchAddressBar(mayUpdateAddress);
   addEventListener('pagehide', () => {
     writeStorage(STORAGE_KEYS.unloadedEntry, String(entry));
-    // Going to a link to an earlier moment must open that moment, so it mustn't count as a reload.
+    // An outdated address must open its own moment next time, so going to it mustn't count as a reload.
     writeStorage(STORAGE_KEYS.unloadedPlace, isAddressOutdated() ? null : placeInHistory());
   });
   for (const type of ['pointerdown', 'keydown', 'click', 'drop']) {
