@@ -1,5 +1,6 @@
 // Judges whether a corrected line does what the typed words evidently mean. That it parses isn't enough.
 
+import type { NodeId } from '../../model/base/ids.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { commandSelections } from '../../model/scenario/commandTargets.ts';
 import { processesOf } from '../../model/scenario/processes.ts';
@@ -76,36 +77,44 @@ function judgeWait({ statement: { rest: amount }, typed }: Proposal): Judgement 
   return isSmall && !isMisspelt ? { code: 'no-unit', amount } : null;
 }
 
-/** Whether the typed line already has the servers before `as`, so that only a word was misspelt. */
-function keepsServersAndAs({ typed, statement }: Proposal): boolean {
+/** Whether the user typed `as` after the same servers, so that the correction changes only the keyword or the role. */
+function isTypedWithAs({ typed, statement }: Proposal): boolean {
   const [servers] = statement.rest.split(' as ');
   return typed.some(({ rest }) => rest.startsWith(`${servers} as `));
 }
 
-const listWordsAfter = (keywords: readonly string[], lines: readonly TypedStatement[]): string[] =>
+const listArgumentWords = (keywords: readonly string[], lines: readonly TypedStatement[]): string[] =>
   lines.filter(({ keyword }) => keywords.includes(keyword)).flatMap(({ rest }) => rest.split(/\W+/));
 
 /** Adding a voter in another role demotes it, although a new server is meant. A server that was removed may return. */
 function judgeNewMember(command: Command, proposal: Proposal): Judgement {
-  if (command.type !== 'add' || command.as === 'voter' || keepsServersAndAs(proposal)) return null;
+  if (command.type !== 'add' || command.as === 'voter' || isTypedWithAs(proposal)) return null;
   const { above, setup } = proposal;
   // A recovery removes the servers that it doesn't name.
   if (above.some(({ keyword }) => keyword === 'recover')) return null;
-  const removed = listWordsAfter(['remove', 'replace'], above);
-  const added = listWordsAfter(['add', 'replace'], above);
+  const removed = listArgumentWords(['remove', 'replace'], above);
   const named = command.nodes.flatMap((node) => (node.kind === 'id' ? [node.id] : []));
-  const [, mostSpares] = SETUP_OPTIONS.spares.bounds;
-  const processes = processesOf({ ...setup, spares: mostSpares }).filter((process) => process.kind === 'server');
-  const member = processes.find(({ id, isSpare }) => !isSpare && named.includes(id) && !removed.includes(id));
+  const member = processesOf(setup).find(
+    (process) =>
+      process.kind === 'server' && !process.isSpare && named.includes(process.id) && !removed.includes(process.id),
+  );
   if (!member) return null;
-  const free = processes
-    .filter(({ isSpare }) => isSpare)
-    .map(({ id }, i) => ({ id, setupLine: `spares ${i + 1}` }))
-    .find(({ id }) => !added.includes(id));
-  const addSpare = free
-    ? { line: printCommand({ ...command, nodes: [{ kind: 'id', id: free.id }] }), setupLine: free.setupLine }
-    : null;
+  const spare = findUnusedSpare(proposal);
+  const addSpare = spare && {
+    line: printCommand({ ...command, nodes: [{ kind: 'id', id: spare.id }] }),
+    setupLine: `spares ${spare.number}`,
+  };
   return { code: 'initial-member', server: member.id, changeRole: printCommand(command), addSpare };
+}
+
+/** Returns the first spare that no earlier line adds, even if the setup lacks it. Spares are numbered from 1. */
+function findUnusedSpare({ above, setup }: Proposal): { id: NodeId; number: number } | null {
+  const added = listArgumentWords(['add', 'replace'], above);
+  const [, mostSpares] = SETUP_OPTIONS.spares.bounds;
+  const spares = processesOf({ ...setup, spares: mostSpares })
+    .filter((process) => process.kind === 'server' && process.isSpare)
+    .map(({ id }, i) => ({ id, number: i + 1 }));
+  return spares.find(({ id }) => !added.includes(id)) ?? null;
 }
 
 /** `delete n3` names no client, so it may be about the server. */
