@@ -176,6 +176,24 @@ it.each([1, 2, 3])('advises a spare that no earlier line adds, with %i in the se
   expect(message).toContain('write “add n7 as learner”, which needs “spares 2” or more in the setup.');
 });
 
+it('the advised line adds a server that is no member yet, and parses with the advised setup', () => {
+  const scripts = fc.record({
+    nodes: fc.integer({ min: 1, max: 7 }),
+    added: fc.shuffledSubarray([1, 2, 3, 4]),
+    role: fc.constantFrom('learner', 'witness'),
+  });
+  const isUnused = fc.property(scripts, ({ nodes, added, role }) => {
+    const ids = added.map((number) => `n${nodes + number}`);
+    const start = `raft 1\nnodes ${nodes}  spares ${Math.max(0, ...added)}\n`;
+    const { message = '' } = acceptAll([...ids.map((id) => `add ${id}`), `add ${role} n1`].join(' / '), start);
+    const [, line, id, setupLine] = /new server, write “(add (n\d+) .*?)”.*“(spares \d+)”/.exec(message) ?? [];
+    expect(Number(id?.slice(1))).toBeGreaterThan(nodes);
+    expect(ids).not.toContain(id);
+    expect(parse(`raft 1\nnodes ${nodes}  ${setupLine}\n${line}`).ok).toBe(true);
+  });
+  fc.assert(isUnused, { seed: 1, numRuns: 40 });
+});
+
 it('says where a new server’s role belongs', () => {
   const text = 'raft 1\nspares 1\nawait leader\nadd learner n6';
   const read = parse(text);
