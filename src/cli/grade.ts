@@ -1,7 +1,7 @@
 // `npm run -s grade`: grades the homework files that students have handed in.
 import { existsSync } from 'node:fs';
 import { printable, printableJson } from '../files/printable.ts';
-import { ASSIGNMENT_IDS, type Assignment, builtInAssignment } from '../homework/assignment.ts';
+import { ASSIGNMENT_IDS, type Assignment, builtInAssignment, ownAssignment } from '../homework/assignment.ts';
 import { gradeFiles, gradesTitle } from '../homework/grade.ts';
 import { gradesCsv, gradesJson } from '../homework/gradeTable.ts';
 import { GradingError } from '../homework/marks.ts';
@@ -47,7 +47,7 @@ function readAssignment(name: string): Assignment {
     ` ${sentences("It isn't a built-in test, lesson or exercise either.", didYouMean(suggestWords(name, ASSIGNMENT_IDS)))}\nIds: ${ASSIGNMENT_IDS.join(', ')}.`;
   const isLink = looksLikeLink(name) && !existsSync(name);
   const text = isLink ? textOfLink(readLinkArgument(name)) : readFileText(name, SCENARIO_FILE_LIMIT, hint);
-  return { kind: 'lesson', scenario: parseScenarioFile(name, text) };
+  return ownAssignment(text) ?? { kind: 'lesson', scenario: parseScenarioFile(name, text) };
 }
 
 await runProgram(helpText(COMMAND), async (words) => {

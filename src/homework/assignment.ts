@@ -6,18 +6,20 @@ import type { Chapter } from '../content/lessons/lesson.ts';
 import { chapterOfQuiz, LESSONS, QUIZ_CHAPTERS, quizId, quizTitle } from '../content/lessons/lessons.ts';
 import { buildQuiz, chapterQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
+import { withLineFeeds } from '../files/decodeText.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
+import { migrateLesson, needsMigration } from '../links/migration.ts';
 import { namedQuiz } from '../links/namedQuiz.ts';
-import { lessonRevision } from '../links/studentLink.ts';
+import { formerRevision, lessonRevision } from '../links/studentLink.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { parse } from '../scenario/parse.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
-import { EXERCISES_LESSON, type HandInLesson } from './handIn.ts';
+import { EXERCISES_LESSON, type HandIn, type HandInLesson } from './handIn.ts';
 
 export type Assignment =
-  /** A built-in lesson's id stands for all its texts. `versions` has them by `lessonRevision`. */
+  /** `versions` has further texts by `lessonRevision`: all of a built-in lesson, or a lecturer's after its migration. */
   | { readonly kind: 'lesson'; readonly scenario: Scenario; readonly versions?: ReadonlyMap<string, Scenario> }
   /** Each student has other numbers, which follow from the seed in their file. The revision there tells the edition. */
   | { readonly kind: 'test'; readonly chapter: Chapter }
@@ -54,6 +56,25 @@ export function builtInAssignment(id: string): Assignment | null {
   if (lesson) return { kind: 'lesson', scenario: builtInScenario(lesson.text), versions: versionsOf(id) };
   const exercises = EXERCISES.filter(({ rule }) => id === EXERCISES_LESSON.id || id === rule);
   return exercises.length > 0 ? { kind: 'exercises', exercises } : null;
+}
+
+/** Returns a lecturer's lesson, or null if it has errors. Students of earlier releases have seen its migrated version. */
+export function ownAssignment(text: string): Extract<Assignment, { kind: 'lesson' }> | null {
+  const read = parse(text);
+  const migrated = migrateLesson(read.ok ? (read.scenario.source ?? text) : withLineFeeds(text));
+  const earlier = read.ok && migrated === read.scenario.source ? read : parse(migrated);
+  if (!earlier.ok) return read.ok ? { kind: 'lesson', scenario: read.scenario } : null;
+  if (!read.ok || earlier === read) return { kind: 'lesson', scenario: earlier.scenario };
+  const versions = new Map([earlier.scenario, read.scenario].map((version) => [lessonRevision(version), version]));
+  return { kind: 'lesson', scenario: read.scenario, versions };
+}
+
+/** Returns what a file says about its lesson. A file from before the lesson's migration gets the migrated revision. */
+export function currentLesson(assignment: Assignment, { engine, lesson }: HandIn): HandInLesson {
+  if (assignment.kind !== 'lesson' || !needsMigration(engine) || lesson.revision === null) return lesson;
+  const versions = [assignment.scenario, ...(assignment.versions?.values() ?? [])];
+  const migrated = versions.find((version) => formerRevision(version) === lesson.revision);
+  return migrated ? { ...lesson, revision: lessonRevision(migrated) } : lesson;
 }
 
 export function assignmentTitle(assignment: Assignment): string {

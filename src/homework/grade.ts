@@ -1,12 +1,19 @@
 // Grades the files of a class against the lecturer's assignment. The page and the shell both use this.
 
-import { ENGINE_VERSION } from '../model/base/version.ts';
+import { migrateMoves, replaysExactly } from '../links/migration.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
-import { type Assignment, assignmentMismatch, assignmentTitle, scenarioFor, versionsIn } from './assignment.ts';
+import {
+  type Assignment,
+  assignmentMismatch,
+  assignmentTitle,
+  currentLesson,
+  scenarioFor,
+  versionsIn,
+} from './assignment.ts';
 import { type HandInFile, type Submitter, submittersOf } from './classFiles.ts';
 import type { HandIn, HandInLesson } from './handIn.ts';
 import { type GradingEngine, GradingError, type Mark, markAnswer, markExercise, solutionMoves } from './marks.ts';
@@ -59,13 +66,13 @@ const taskKinds = ({ script }: Scenario): string =>
     .map(({ kind }) => kind)
     .join();
 
-const lessonsOf = (files: readonly HandInFile[]): HandInLesson[] =>
-  files.flatMap(({ read }) => (read.ok ? [read.handIn.lesson] : []));
+const lessonsOf = (assignment: Assignment, files: readonly HandInFile[]): HandInLesson[] =>
+  files.flatMap(({ read }) => (read.ok ? [currentLesson(assignment, read.handIn)] : []));
 
 /** The title that most of the students have seen, and that their sheet's column has. A built-in lesson may have another today. */
 export function gradesTitle(assignment: Assignment, files: readonly HandInFile[]): string {
   if (assignment.kind !== 'lesson') return assignmentTitle(assignment);
-  const [scenario = assignment.scenario] = versionsIn(assignment, lessonsOf(files));
+  const [scenario = assignment.scenario] = versionsIn(assignment, lessonsOf(assignment, files));
   return assignmentTitle({ kind: 'lesson', scenario });
 }
 
@@ -87,7 +94,7 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       }),
     };
   }
-  const versions = versionsIn(assignment, lessonsOf(files));
+  const versions = versionsIn(assignment, lessonsOf(assignment, files));
   const example = versions[0] as Scenario;
   // The other versions add a column for each further question or goal.
   const tasks = versions
@@ -98,15 +105,17 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
   const exampleSolution = await solutionMoves(engine, example);
   return {
     tasks,
-    async marksOf({ lesson: own, answers }) {
-      const lesson = scenarioFor(assignment, own) ?? example;
+    async marksOf(handIn) {
+      const lesson = scenarioFor(assignment, currentLesson(assignment, handIn)) ?? example;
       const labels = labelledTasks(lesson).map(({ label }) => label);
       if (labels.length === 0)
         throw new GradingError(t`The lesson has no question and no goal, so there is nothing to grade.`);
       const solution = lesson === example ? exampleSolution : await solutionMoves(engine, lesson);
       const marks = await inTurn(lessonTasks(lesson.script), async ({ kind, stop }) => {
-        const answer = answers.find((one) => one.stop === stop);
-        return answer ? markAnswer(engine, lesson, solution, kind, answer) : { result: 'skipped' };
+        const answer = handIn.answers.find((one) => one.stop === stop);
+        if (!answer) return { result: 'skipped' };
+        const moves = migrateMoves(answer.moves, handIn.engine, lesson.setup);
+        return markAnswer(engine, lesson, solution, kind, { ...answer, moves });
       });
       return {
         marks: tasks.map(({ label }) => marks[labels.indexOf(label)] ?? null),
@@ -150,14 +159,14 @@ export async function gradeFiles(
     const { read } = source;
     if (!read.ok) throw new GradingError(read.message);
     const { handIn, isEdited } = read;
-    const mismatch = assignmentMismatch(assignment, handIn.lesson);
+    const mismatch = assignmentMismatch(assignment, currentLesson(assignment, handIn));
     if (mismatch !== null) throw new GradingError(mismatch);
     const { marks, remarks: aboutVersion } = await marksOf(handIn);
     // A goal has a remark if its moves have failed. Moves that reach their goals need no warning about the version.
     const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
     const remarks = [
       ...aboutVersion,
-      ...(haveMovesFailed && handIn.engine !== ENGINE_VERSION
+      ...(haveMovesFailed && !replaysExactly(handIn.engine)
         ? [t`The moves are from another version of Raft Playground, so their replay may differ.`]
         : []),
       ...marks.flatMap((mark, i) => {

@@ -15,7 +15,7 @@ export interface ReachedPosition {
 }
 
 /** The engine version of the first release. A link without a version is hand-written, and counts as version 1. */
-const FIRST_ENGINE = 2;
+export const FIRST_ENGINE = 2;
 
 /** Returns how and why the reached moment differs from the link's, or null if they match. */
 export function findLinkMismatch(link: Link, reached: ReachedPosition): MissedMoment | null {

@@ -283,6 +283,36 @@ export const PINNED_MOMENTS: readonly PinnedMoment[] = [
     time: 1090,
     servers: 'leader 1 4 4, follower 1 4 4, follower 1 4 4',
   },
+  {
+    what: 'engine 9, a partition with one side',
+    hash: '#v=1&e=9&at=212.1200&fv=1&f=d8f5edd91243fbae&tab=logs&speed=0.05&k=AROf&s=gwqiiKF7EsNKsGKjYgA',
+    time: 1193,
+    servers: 'follower 1 3 0, leader 1 3 0, candidate 4 0 0, candidate 4 0 0, candidate 6 0 0',
+  },
+  {
+    what: 'engine 9, rest after two servers',
+    hash: '#v=1&e=9&at=199.1200&fv=1&f=11944ae34f67528b&tab=logs&speed=0.05&k=dBjP&s=gwqiiEHKG5D3gNgYUQyhWQzWYlQMAA',
+    time: 1184,
+    servers: 'candidate 5 0 0, leader 1 3 0, candidate 4 0 0, follower 6 0 0, candidate 6 0 0',
+  },
+  {
+    what: 'engine 9, all, with its client',
+    hash: '#v=1&e=9&at=146.1400&fv=1&f=58871d6627d048c1&tab=logs&speed=0.05&k=akDb&s=gwqiiKHbAA09YI0DVgXKD_A6FiZoVAwA',
+    time: 1395,
+    servers: 'follower 3 1 1, follower 3 1 1, follower 3 1 1, follower 3 1 1, leader 3 1 1',
+  },
+  {
+    what: 'engine 9, a noun before names',
+    hash: '#v=1&e=9&at=121.1400&fv=1&f=6fec15f40c58af85&tab=logs&speed=0.05&k=PzCA&s=gwqiiEGsgxUIEI9C8gMoK8DjDCwOxMYQOaNiAA',
+    time: 1394,
+    servers: 'follower 2 2 2, leader 2 2 2, follower 2 2 2, down 1 0 0, down 1 0 0',
+  },
+  {
+    what: 'engine 9, a stop that is named like a server',
+    hash: '#v=1&e=9&at=151.900&fv=1&f=2aab2fff205207db&speed=0.05&k=o_Q0&s=gwqiiBWXAPMhqIDGYSNYrVExAA',
+    time: 896,
+    servers: 'follower 1 2 2, leader 1 2 2, follower 1 2 2, follower 1 2 2, follower 1 2 2',
+  },
 ];
 
 /** Links to lessons, with the text of the stop that each showed. */

@@ -39,3 +39,21 @@ export function textRevision(text: string): string {
   const lines = text.split('\n').map((line) => line.trim());
   return revisionOf(lines.filter((line) => line !== '' && !line.startsWith('#')).join('\n'));
 }
+
+/** The comment that a migrated lesson ends with. It names both revisions, so that it stops counting after an edit. */
+const FORMER_REVISION = /\n# raft-playground: revision ([\w-]{4}) was ([\w-]{4})$/m;
+
+const withoutByHand = (text: string): string => text.split(/^\s*by\s+hand\b/im)[0] ?? text;
+
+/** Marks the text of a migrated lesson with the revision that it had as `former`. */
+export function withFormerRevision(text: string, former: string): string {
+  const now = textRevision(withoutByHand(text));
+  const before = textRevision(withoutByHand(former));
+  return now === before ? text : `${text.trimEnd()}\n# raft-playground: revision ${now} was ${before}\n`;
+}
+
+/** Returns the revision that a lesson had before its migration, or null if it hasn't been migrated. */
+export function formerRevision(scenario: Scenario): string | null {
+  const [, now, before] = FORMER_REVISION.exec(scenario.source ?? '') ?? [];
+  return before !== undefined && now === lessonRevision(scenario) ? before : null;
+}

@@ -1,4 +1,5 @@
 // Generates random scenarios for property tests. They cover every form of the scenario language.
+
 import fc from 'fast-check';
 import { JOB_LIMITS, JOB_NAMES, type JobInput, type JobSetup } from '../model/jobs/mapreduce.ts';
 import { messageId } from '../model/network/message.ts';
@@ -14,6 +15,8 @@ import {
   SCRIPT_MESSAGE_KINDS,
   type Selector,
 } from '../model/scenario/command.ts';
+import { findIdOnTwoSides } from '../model/scenario/commandTargets.ts';
+import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
 import { HARM_KINDS } from '../model/scenario/harm.ts';
 import { groupIds, idsOfKind, processesOf, serverIds } from '../model/scenario/processes.ts';
 import { CHANGEABLE_OPTIONS, SWITCHABLE_OPTIONS } from '../model/scenario/runtimeOptions.ts';
@@ -44,7 +47,7 @@ import {
 import type { OptionType, PriorityOrder, ValueOf } from '../model/scenario/setupOption.ts';
 import { SHOWN_PARTS } from '../model/scenario/shownPart.ts';
 import { DEFAULT_AWAIT_MS, DEFAULT_NEMESIS, DEFAULT_WORKLOAD, SYNTAX_LIMITS } from './bounds.ts';
-import { SELECTOR_WORDS } from './selectors.ts';
+import { asClients, SELECTOR_WORDS } from './selectors.ts';
 
 /** Generates objects with a normal prototype, as the parser does. */
 const record = <T>(fields: { [K in keyof T]: fc.Arbitrary<T[K]> }): fc.Arbitrary<T> =>
@@ -265,15 +268,15 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
     // After a join's own names for servers, `to` is one more name.
     record({
       type: type('call'),
-      clerk: selector,
+      clerk: selector.map(asClients),
       call: call.filter((one) => one.type !== 'join' || !one.groups.at(-1)?.servers),
       via: fc.constant(null),
       first: selector,
     }),
-    record({ type: type('give-up'), nodes: selection }),
-    record({ type: type('call'), clerk: selector, call, via: orNull(selector) }),
+    record({ type: type('give-up'), nodes: clientsIn(selection) }),
+    record({ type: type('call'), clerk: selector.map(asClients), call, via: orNull(selector) }),
     record({ type: type('start'), nodes: selection, value: word }),
-    record({ type: type('workload'), clerks: selection, load: orNull(load) }),
+    record({ type: type('workload'), clerks: clientsIn(selection), load: orNull(load) }),
     record({ type: type('nemesis'), nemesis: orNull(nemesis) }),
     record({
       type: type('crash', 'restart', 'pause', 'resume', 'timeout', 'heartbeat', 'sync', 'snapshot'),
@@ -305,7 +308,10 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
       duplicate: orNull(chance),
       latency: orNull(range(1)),
     }).filter(({ loss, duplicate, latency }) => loss !== null || duplicate !== null || latency !== null),
-    record({ type: type('partition'), sides: fc.array(selection, { minLength: 1, maxLength: 3 }) }),
+    record({
+      type: type('partition'),
+      sides: fc.array(selection, { minLength: 1, maxLength: 3 }).filter((sides) => findIdOnTwoSides(sides) === null),
+    }),
     record({ type: type('heal') }),
     record({ type: type('disconnect', 'connect'), nodes: selection }),
     record({
@@ -323,7 +329,7 @@ export function commandArbitrary(setup: Setup): fc.Arbitrary<Command> {
 
 /** Generates conditions that are valid for this setup. */
 export function conditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
-  const plain = plainConditionArbitrary(setup);
+  const plain = plainConditionArbitrary(setup).filter((condition) => listUncountedDraws(condition).length === 0);
   return fc.oneof({ arbitrary: plain, weight: 5 }, plain.map(negated));
 }
 
@@ -387,13 +393,24 @@ function plainConditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
       nodes: selectionOrNone,
     }),
     record({ kind: kind('harm'), harm: fc.constantFrom(...HARM_KINDS) }),
-    record({ kind: kind('terms agree', 'joint', 'appends once', 'settled', 'moved least', 'queries agree') }),
+    record({
+      kind: kind(
+        'new leader',
+        'logs agree',
+        'terms agree',
+        'joint',
+        'appends once',
+        'settled',
+        'moved least',
+        'queries agree',
+      ),
+    }),
     record({ kind: kind('job done', 'output matches') }),
     record({ kind: kind('balanced'), gids: fc.array(whole(SYNTAX_LIMITS.gid), { maxLength: 3 }) }),
     record({ kind: kind('members'), gid: whole(SYNTAX_LIMITS.gid), servers: serverNames }),
     ...shardAt(setup),
-    record({ kind: kind('answered'), clerks: orNull(selection) }),
-    record({ kind: kind('answer'), clerk: selector, value: orNull(word) }),
+    record({ kind: kind('answered'), clerks: orNull(clientsIn(selection)) }),
+    record({ kind: kind('answer'), clerk: selector.map(asClients), value: orNull(word) }),
     record({ kind: kind('violation'), invariant: orNull(fc.constantFrom(...CHECKED_INVARIANTS)) }),
   );
 }
@@ -435,6 +452,8 @@ function selectorArbitrary(setup: Setup): fc.Arbitrary<Selector> {
   );
   return fc.oneof({ arbitrary: plain, weight: 4 }, drawn(plain), drawn(drawn(plain)));
 }
+
+const clientsIn = (selection: fc.Arbitrary<readonly Selector[]>) => selection.map((list) => list.map(asClients));
 
 function drawn(of: fc.Arbitrary<Selector>): fc.Arbitrary<Selector> {
   return record({ kind: fc.constant('any' as const), count: fc.integer({ min: 1, max: 4 }), of });
@@ -589,7 +608,7 @@ function amountArbitrary(setup: Setup, field: boolean): fc.Arbitrary<Amount> {
     record({ kind: kind('number'), value: whole([0, 1_000_000_000]) }),
     record({ kind: kind('name'), name: fc.constant('kept') }),
     record({ kind: kind('messages', 'requests', 'bytes', 'elections', 'commits', 'snapshots', 'now') }),
-    record({ kind: kind('calls', 'answers', 'open'), clerks: orNull(selection) }),
+    record({ kind: kind('calls', 'answers', 'open'), clerks: orNull(clientsIn(selection)) }),
     record({ kind: kind('count', 'state', 'snapshotSize', 'stored', 'tasks'), nodes: selection }),
     record({ kind: kind('in-flight'), end: orNull(record({ word: fc.constantFrom('of', 'to'), nodes: selection })) }),
     record({ kind: kind('copies'), index: whole([1, 99]), term: orNull(whole([1, 99])) }),

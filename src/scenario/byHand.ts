@@ -5,7 +5,7 @@ import type { Annotation, AnnotationAction, ExactTime, UserCommand } from '../mo
 import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import { SYNTAX_LIMITS } from './bounds.ts';
 import { COMMAND_WORDS, readCommand } from './commands.ts';
-import { readCondition } from './conditions.ts';
+import { readCheck } from './conditions.ts';
 import {
   acceptWord,
   errorAt,
@@ -59,7 +59,7 @@ export function readLinesByHand(reader: Reader): LinesByHand {
 }
 
 function readAnnotation(reader: Reader): AnnotationAction | null {
-  if (acceptWord(reader, 'expect')) return { do: 'expect', condition: readCondition(reader) };
+  if (acceptWord(reader, 'expect')) return { do: 'expect', condition: readCheck(reader) };
   return acceptWord(reader, 'note') ? { do: 'note', text: takeCaption(reader, 'caption') } : null;
 }
 

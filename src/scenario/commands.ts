@@ -21,6 +21,8 @@ import { BUG_IDS, SETUP_OPTIONS, type Setup, type SetupField } from '../model/sc
 import type { PriorityOrder } from '../model/scenario/setupOption.ts';
 import { DEFAULT_NEMESIS, DEFAULT_WORKLOAD, SYNTAX_LIMITS } from './bounds.ts';
 import { readMessage } from './messages.ts';
+import { readsLikeRestart } from './nouns.ts';
+import { readPartition } from './partition.ts';
 import {
   acceptSwitch,
   acceptSymbol,
@@ -37,12 +39,16 @@ import {
   readOneOf,
   readString,
   readStringOrNone,
+  recordPhrase,
+  refusePhrase,
   takeCode,
   takeToken,
 } from './reader.ts';
 import { readInteger, readOption, readPercent, readRange, readTicks, type UnresolvedServer } from './readValues.ts';
 import {
+  asClients,
   checkProcessId,
+  readBareSelector,
   readIntegerOrVariable,
   readNewMembers,
   readOptionalSelection,
@@ -50,13 +56,13 @@ import {
   readSelector,
 } from './selectors.ts';
 import { CONTROLLER_CALL_WORDS, readControllerCall } from './shards.ts';
-import { isAimedCommand } from './undoCommands.ts';
+import { findFirstSpare, isAimedCommand } from './undoCommands.ts';
 
 /** For each command, the function that reads its arguments. */
 const COMMAND_READERS: { readonly [T in CommandType]: (reader: Reader) => Command } = {
-  call: (reader) => readRequest(reader, readSelector(reader)),
-  'give-up': (reader) => ({ type: 'give-up', nodes: readSelection(reader) }),
-  start: (reader) => ({ type: 'start', nodes: readSelection(reader, 'demanded'), value: readString(reader, 'value') }),
+  call: (reader) => readRequest(reader, asClients(readSelector(reader))),
+  'give-up': (reader) => ({ type: 'give-up', nodes: readSelection(reader).map(asClients) }),
+  start: readStart,
   workload: readWorkload,
   nemesis: readNemesis,
   crash: (reader) => ({ type: 'crash', nodes: readSelection(reader) }),
@@ -111,12 +117,15 @@ const KV_WORDS = [...KV_OP_TYPES, 'del'] as const;
 export function readCommand(reader: Reader): Command {
   const misplaced = missingClientError(reader);
   if (misplaced) throw misplaced;
+  const first = peek(reader);
   const word = readOneOf(reader, COMMAND_WORDS, 'command');
   try {
-    return COMMAND_READERS[word](reader);
+    const command = COMMAND_READERS[word](reader);
+    recordPhrase(reader, first, { kind: 'command', command });
+    return command;
   } catch (problem) {
     if (!(problem instanceof ParseError) || problem.error.code !== 'singular' || !isAimedCommand(word)) throw problem;
-    throw new ParseError({ ...problem.error, command: word });
+    throw new ParseError({ ...problem.error, aim: { command: word, spare: findFirstSpare(reader.counts) } });
   }
 }
 
@@ -168,8 +177,21 @@ function skipEqualsSign(reader: Reader): void {
   if (peekValue(reader).kind === 'mark') acceptSymbol(reader, '=');
 }
 
+/** Reads `start leader 101`. A value follows the servers, so only commas separate them, and no noun belongs to them. */
+function readStart(reader: Reader): Command {
+  const nodes = [readBareSelector(reader)];
+  while (acceptSymbol(reader, ',')) nodes.push(readBareSelector(reader));
+  const token = peek(reader);
+  const value = readString(reader, 'value');
+  if (token.kind === 'word' && readsLikeRestart(nodes, value)) {
+    recordPhrase(reader, token, { kind: 'unquoted', text: value });
+    refusePhrase(reader, token, { code: 'start-of-servers' });
+  }
+  return { type: 'start', nodes, value };
+}
+
 function readWorkload(reader: Reader): Command {
-  const clerks: SelectorList = readOptionalSelection(reader) ?? [{ kind: 'clerks' }];
+  const clerks: SelectorList = readOptionalSelection(reader)?.map(asClients) ?? [{ kind: 'clerks' }];
   if (acceptSwitch(reader, 'off')) return { type: 'workload', clerks, load: null };
   const words = ['keys', 'gap', ...KV_OP_TYPES, 'until', 'words'] as const;
   let load: Workload = DEFAULT_WORKLOAD;
@@ -284,12 +306,6 @@ function readNetworkChange(reader: Reader): Command {
     else change.longDelays = word === 'long-delays';
   } while (!isAtEnd(reader));
   return change;
-}
-
-function readPartition(reader: Reader): Command {
-  const sides = [readSelection(reader)];
-  while (acceptSymbol(reader, '|')) sides.push(readSelection(reader));
-  return { type: 'partition', sides };
 }
 
 /** Reads `add n6 as learner`. */

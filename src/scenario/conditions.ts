@@ -1,7 +1,10 @@
 // Parses the conditions of `await` and `expect`: `leader n3`, `committed x=1 on 3`, `n3.commitIndex >= 5`.
 
 import { CHECKED_INVARIANTS } from '../model/raft/invariants.ts';
-import { MEMBER_LISTS, type SelectorList } from '../model/scenario/command.ts';
+import { majority } from '../model/raft/quorum.ts';
+import { MEMBER_LISTS, type Selector, type SelectorList } from '../model/scenario/command.ts';
+import { baseSelector } from '../model/scenario/commandTargets.ts';
+import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
 import { HARM_KINDS } from '../model/scenario/harm.ts';
 import {
   type Amount,
@@ -12,6 +15,8 @@ import {
   SERVER_LIST_FIELDS,
 } from '../model/scenario/scenario.ts';
 import { JOB_CONDITION_WORDS, readJobCondition } from './jobConditions.ts';
+import { printCondition } from './printCondition.ts';
+import { printSelector } from './printValues.ts';
 import {
   isAmountStart,
   NON_NUMERIC_FIELDS,
@@ -29,23 +34,27 @@ import {
   isAtEnd,
   isNext,
   peek,
+  peekSecond,
   type Reader,
   readOneOf,
   readString,
   readStringOrNone,
+  recordPhrase,
+  refusePhrase,
+  type SetupCounts,
   serverCount,
   takeToken,
   unexpectedToken,
 } from './reader.ts';
 import { readInteger } from './readValues.ts';
-import { checkProcessId, readOptionalSelection, readSelection, readSelector } from './selectors.ts';
+import { asClients, checkProcessId, readOptionalSelection, readSelection, readSelector } from './selectors.ts';
 import { readShardCondition, SHARD_CONDITION_WORDS } from './shards.ts';
 import { findIgnoringCase } from './spelling.ts';
-import { tokenAt } from './tokens.ts';
 
 /** The first words of all conditions, except comparisons of amounts. */
 export const CONDITION_WORDS = [
   'leader',
+  'new',
   'no',
   'committed',
   'applied',
@@ -57,6 +66,7 @@ export const CONDITION_WORDS = [
   'linearizable',
   'not',
   'terms',
+  'logs',
   ...MEMBER_LISTS,
   'joint',
   'appends',
@@ -66,22 +76,53 @@ export const CONDITION_WORDS = [
 
 const COMPARISONS: readonly ComparisonOperator[] = ['=', '!=', '<', '<=', '>', '>='];
 
-/** Whether the token after the next token is `word`. */
-function isSecondWord(reader: Reader, word: string): boolean {
-  const { offset, length } = peek(reader);
-  return tokenAt(reader.source, offset + length).text === word;
+/** Reads the condition of a line. It may count servers, but never draws them. */
+export function readCheck(reader: Reader): Condition {
+  const first = peek(reader);
+  const condition = readCondition(reader);
+  recordPhrase(reader, first, { kind: 'check', condition });
+  const [draw] = listUncountedDraws(condition);
+  if (draw) {
+    const keyword = /(\w+\s+)?$/.exec(reader.source.slice(reader.lineStart, first.offset).slice(-20))?.[0] ?? '';
+    const instead = keyword + printCondition(withNamesForDraws(condition, reader.counts));
+    refusePhrase(reader, first, { code: 'random-check', found: printSelector(draw), instead });
+  }
+  return condition;
 }
 
+/** Returns the condition with the first servers or clients in place of each selector that would have to draw. */
+export function withNamesForDraws(condition: Condition, counts: SetupCounts): Condition {
+  const draws: readonly unknown[] = listUncountedDraws(condition);
+  const replace = (_key: string, value: unknown): unknown => {
+    if (Array.isArray(value))
+      return value.flatMap((item) => (draws.includes(item) ? listFirstIds(item, counts) : [item]));
+    return draws.includes(value) ? listFirstIds(value as Selector, counts)[0] : value;
+  };
+  return JSON.parse(JSON.stringify(condition, replace));
+}
+
+function listFirstIds(draw: Selector, { servers, spares, clerks, workers }: SetupCounts): Selector[] {
+  const { kind } = baseSelector(draw);
+  const members = servers - spares;
+  const share = draw.kind === 'majority' ? majority(members) : members - majority(members);
+  const letter =
+    kind === 'clerks' && clerks > 0 ? 'c' : (kind === 'workers' || servers === 0) && workers > 0 ? 'w' : 'n';
+  const length = Math.min(draw.kind === 'any' ? draw.count : share, { c: clerks, w: workers, n: members }[letter]);
+  return Array.from({ length: Math.max(1, length) }, (_, i) => ({ kind: 'id', id: `${letter}${i + 1}` }));
+}
+
+/** A breakpoint reads its conditions with this, because it has a reading of its own for `any`. */
 export function readCondition(reader: Reader): Condition {
   const token = peek(reader);
   const field = nextFieldName(reader);
   if (field !== null) return findIgnoringCase(SERVER_LIST_FIELDS, field) ? readView(reader) : readComparison(reader);
-  const isAmount = token.text === 'moved' && !isSecondWord(reader, 'least');
+  const isAmount = token.text === 'moved' && peekSecond(reader).text !== 'least';
   const word = CONDITION_WORDS.find((known) => token.kind === 'word' && known === token.text && !isAmount);
   if (word === undefined) {
     if (isAmountStart(reader)) return readComparison(reader);
     throw unexpectedToken(reader, 'condition', [...CONDITION_WORDS, ...QUANTITY_WORDS]);
   }
+  if (word === 'new') return readNewLeader(reader);
   takeToken(reader);
   switch (word) {
     case 'leader':
@@ -99,9 +140,9 @@ export function readCondition(reader: Reader): Condition {
     case 'value':
       return readValue(reader);
     case 'answered':
-      return { kind: 'answered', clerks: readOptionalSelection(reader) };
+      return { kind: 'answered', clerks: readOptionalSelection(reader)?.map(asClients) ?? null };
     case 'answer': {
-      const clerk = readSelector(reader);
+      const clerk = asClients(readSelector(reader));
       expectSymbol(reader, '=');
       return { kind: 'answer', clerk, value: readStringOrNone(reader, 'answer-or-none') };
     }
@@ -118,8 +159,9 @@ export function readCondition(reader: Reader): Condition {
     case 'not':
       return readDenied(reader);
     case 'terms':
+    case 'logs':
       expectWord(reader, 'agree');
-      return { kind: 'terms agree' };
+      return { kind: `${word} agree` };
     case 'voters':
     case 'learners':
     case 'witnesses':
@@ -139,6 +181,12 @@ export function readCondition(reader: Reader): Condition {
     default:
       return readShardCondition(reader, word);
   }
+}
+
+/** Reads `new leader`, or `new leader of 101`, which is true if that selector finds a leader. */
+function readNewLeader(reader: Reader): Condition {
+  const selector = readSelector(reader);
+  return selector.kind === 'new leader' ? { kind: 'new leader' } : { kind: 'leader', nodes: [selector] };
 }
 
 /** Reads what follows `not`. It loops over further ones, because a long text could have enough of them to overflow the stack. */
@@ -192,7 +240,9 @@ function readValue(reader: Reader): Condition {
   expectSymbol(reader, '=');
   const value = readStringOrNone(reader, 'value-or-none');
   expectWord(reader, 'on');
-  return { kind: 'value', nodes: readSelection(reader), key, value };
+  if (!/^\d/.test(peek(reader).text)) return { kind: 'value', nodes: readSelection(reader), key, value };
+  const count = readInteger(reader, 'servers', [1, serverCount(reader.counts)]);
+  return { kind: 'value', nodes: [{ kind: 'any', count, of: { kind: 'servers' } }], key, value };
 }
 
 function readInvariant(reader: Reader): string | null {

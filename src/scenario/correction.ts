@@ -1,8 +1,9 @@
 // Finds the edit that corrects a parse error, so that an editor can offer it as one click. The result must parse, and
 // do what the typed words evidently mean.
 
+import type { Setup } from '../model/scenario/setup.ts';
 import type { ScenarioError } from './errors.ts';
-import { parse } from './parse.ts';
+import { parse, setupsOf } from './parse.ts';
 import { judgeReading } from './readings/judgeReading.ts';
 import type { Ambiguity } from './readings/proposal.ts';
 import { type Repair, repairsOf, replaced, spanOf, timeForLine } from './repairs.ts';
@@ -31,6 +32,8 @@ export function correctionOf(text: string, error: ScenarioError): Correction | A
   if (error.code === 'no-header') return headerCorrection(text, error, error.found);
   const start: Repair = { text, line: error.line };
   const tried = new Set([text]);
+  /** The errors of repaired lines that the parser understands, and refuses with advice of its own. */
+  const refusals: ScenarioError[] = [];
 
   /** A line can have several mistakes, as in `kill S1 and S2`. */
   function search(sofar: Repair, remaining: ScenarioError): Repair | null {
@@ -41,6 +44,7 @@ export function correctionOf(text: string, error: ScenarioError): Correction | A
       const errors = errorsOf(repair.text);
       if (repair.movedTo === 'setup' && errors.some(({ code }) => code === 'set-twice')) continue;
       const next = errors.find(({ line }) => line === repair.line);
+      if (next?.code === 'random-check' || next?.code === 'two-sides') refusals.push(next);
       const found = next ? search(repair, next) : repair;
       if (found) return found;
     }
@@ -48,7 +52,7 @@ export function correctionOf(text: string, error: ScenarioError): Correction | A
   }
 
   const found = search(start, error);
-  if (!found) return begunCheck(text, error);
+  if (!found) return refusals[0] ? { code: 'refused', problem: refusals[0] } : begunCheck(text, error);
   const reading = readRepair(start, found);
   if (typeof reading !== 'string') return reading;
   const line = reading.trim();
@@ -65,8 +69,7 @@ export function correctionOf(text: string, error: ScenarioError): Correction | A
 
 /** Returns what the repaired line evidently means, or why that isn't evident. */
 function readRepair(typed: Repair, { text, line }: Repair): string | Ambiguity {
-  const lines = text.split('\n');
-  return judgeReading(lineOf(typed), lines[line - 1] ?? '', lines.slice(0, line - 1).join('\n'));
+  return judgeReading(lineOf(typed), text.split('\n')[line - 1] ?? '', setupsOf(text)[0] as Setup);
 }
 
 /** Returns the error without the suggestions that don't work as they are, or that its correction doesn't follow. */

@@ -17,7 +17,7 @@ describe('the language’s manual', () => {
     const documented = `${MANUAL_EXAMPLES.join('\n')}\n${[...MANUAL_TEXT.matchAll(/`([^`\n]+)`/g)].map((match) => match[1]).join('\n')}`;
     const words = new Set(documented.split(/[\s,|=>.]+/));
     for (const word of [...COMMAND_WORDS, ...CONDITION_WORDS, ...SELECTOR_WORDS, ...SETUP_WORDS, ...BUG_IDS])
-      expect(words).toContain(word);
+      expect(word.includes(' ') ? documented : words).toContain(word);
   });
 
   it('has a row for every option of the setup, in the order of their table, with its default', () => {

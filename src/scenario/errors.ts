@@ -13,10 +13,16 @@ import type {
   StatementBlockKind,
 } from './expected.ts';
 import type { TokenError } from './tokens.ts';
-import type { AimedCommand } from './undoCommands.ts';
+import type { Aim } from './undoCommands.ts';
 
 /** A parse error with its position. `line` and `column` start at 1, and `length` is in characters. */
-export type ScenarioError = SyntaxProblem & { readonly line: number; readonly column: number; readonly length: number };
+export type ScenarioError = SyntaxProblem & {
+  readonly line: number;
+  readonly column: number;
+  readonly length: number;
+  /** The word there is the name of a variable, without its `$`. */
+  readonly isVariable?: true;
+};
 
 /** A parse error without its position. `found` is the user's text, so it can have any length and any characters. */
 export type SyntaxProblem = Readonly<
@@ -93,8 +99,14 @@ type NumberError =
 type ProcessError =
   | { code: 'any-twice' }
   | { code: 'bad-draw'; most: number }
-  /** `command` is there if the word follows a command for which no random server is right. */
-  | { code: 'singular'; word: string; plural: string; command?: AimedCommand }
+  /** `aim` is there if the word follows a command for which no random server is right. */
+  | { code: 'singular'; word: string; plural: string; aim?: Aim }
+  | { code: 'two-selectors'; first: string; second: string }
+  | { code: 'role-first' | 'start-of-servers' }
+  /** `cut` is null if all processes share a side. */
+  | { code: 'two-sides'; id: NodeId; cut: string | null }
+  /** A check has a selector that would have to draw. `instead` has names in its place. */
+  | { code: 'random-check'; found: string; instead: string }
   | { code: 'unknown-process'; found: string; meant: readonly string[] }
   | { code: 'unknown-server'; found: string; servers: readonly NodeId[] }
   | MissingProcess
@@ -129,7 +141,9 @@ type LessonError =
     }
   | { code: 'correct-twice' | 'correct-and-if' }
   | { code: 'open-question' | 'no-choice-above'; word: string }
-  | { code: 'stop-of-server' | 'no-because' | 'no-if'; found: string }
+  /** `found` is a selection, or the command `workload` or `nemesis`. */
+  | { code: 'stop-of-server' | 'stop-of-command'; found: string }
+  | { code: 'no-because' | 'no-if'; found: string }
   | { code: 'choice-count'; least: number; most: number; count: number }
   | { code: 'empty-text'; text: LessonTextKind }
   | { code: 'many-words'; most: number; count: number };

@@ -19,17 +19,17 @@ const CASES = `
 leader n1 ⇒ timeout n1; await leader n1
 A is the leader ⇒ timeout n1; await leader n1
 wait 500 / leader n1 ⇒ wait 500 / expect leader n1
-crash leader / await new leader ⇒ crash leader / await leader
-let old = leader / wait for a new leader ⇒ let old = leader / await leader != $old
-await leader n2 / await new leader within 2s ⇒ await leader n2 / await leader != n2 within 2s
-cut leader <> rest / await new leader ⇒ cut leader <> rest / let previous = leader; await leader != $previous
+crash leader / await another leader ⇒ crash leader / await new leader
+wait for a new leader ⇒ await new leader
+await leader changes within 2s ⇒ await new leader within 2s
+expect logs match ⇒ expect logs agree
 let old = leader / expect old.role = follower ⇒ let old = leader / expect $old.role = follower
 let old = leader / restart old ⇒ let old = leader / restart $old
 old = leader ⇒ let old = leader
 cut n1 n2 ⇒ cut n1 <> n2
 cut n1 -> n2 ⇒ cut n1 > n2
 cut n1 <-> n2 # both ⇒ cut n1 <> n2 # both
-heal n1 n2 ⇒ mend n1 <> n2
+heal n1 <> n2 ⇒ mend n1 <> n2
 repeat 4 call c1 put x 1 ⇒ repeat 4 { call c1 put x 1 }
 repeat 4 times put x 1 # all ⇒ repeat 4 { call c1 put x 1 } # all
 repeat 4 times { heal } ⇒ repeat 4 { heal }
@@ -119,7 +119,6 @@ it.each([
   'never leader and answered',
   'nodes 3 / heal / nodes 5',
   'nodes 3  spares 1 / add n4 / await committed x=1 on majority',
-  'heal; @5 remove n5 / await committed x=1 on all',
   'vary nodes 3 | nodes 5 / await committed x=1 on majority',
 ])('guesses no other meaning for %s', (lines) => {
   expect(adviceFor(textOf(lines))).toMatchObject([
@@ -128,7 +127,7 @@ it.each([
 });
 
 it.each([
-  ['await n3.log = n1.log', 'n3.commitIndex = n1.commitIndex'],
+  ['await n3.log = n1.log', 'logs agree'],
   ['await n1 rejects AppendEntries', 'Only a breakpoint can wait for an event'],
   ['await leader steps down', 'Only a breakpoint can wait for an event'],
   ['await n4.votedFor = n4 or n5', 'can’t have “or”'],
@@ -154,7 +153,7 @@ it('takes a majority of the servers that the run has, however the setup gives th
   const ways = [
     (size: number) => `nodes ${size}`,
     (size: number) => `logs ${Array(size).fill(1).join('|')}`,
-    (size: number) => `title "With nodes 20" / seed 4  nodes ${size}  spares 2`,
+    (size: number) => `title "With nodes 20" / seed 4  nodes ${size}  clients 2`,
     (size: number) => `# add nodes 20 / nodes ${size} / note Now add nothing`,
   ];
   const isMajority = fc.property(fc.integer({ min: 2, max: 7 }), fc.constantFrom(...ways), (size, way) => {

@@ -1,43 +1,48 @@
 // Statements that people write and the language doesn't have, with what they mean. The parser never accepts these: correction.ts
 // offers the result, if it parses. A rewrite may leave further mistakes for the next one, but it must keep the meaning.
 import { KV_OP_TYPES } from '../model/kv/kv.ts';
+import { majority } from '../model/raft/quorum.ts';
+import type { Setup } from '../model/scenario/setup.ts';
 import { FIELD_ALIASES } from './fieldAliases.ts';
-import { setupsOf } from './parse.ts';
 import { SETUP_WORDS } from './setupLines.ts';
 
-/** `above` is the text before the statement. A function returns null if the pattern means something else there. */
-type Rewrite = readonly [pattern: RegExp, meant: string | ((parts: readonly string[], above: string) => string | null)];
+/** All that a rewrite knows besides its statement. What earlier lines have done is known only to the run. */
+export interface Place {
+  /** One for each row of a `vary` line. */
+  readonly setups: readonly Setup[];
+  readonly part: 'setup' | 'script' | 'by hand';
+}
+
+/** A function returns null if the pattern means something else in that place. */
+type Rewrite = readonly [pattern: RegExp, meant: string | ((parts: readonly string[], place: Place) => string | null)];
 
 /** In a pattern, SERVER stands for the name of one server. */
 const phrase = ({ raw }: TemplateStringsArray): RegExp =>
-  new RegExp(`^${raw.join('').replaceAll('SERVER', String.raw`(?:n\d+|leader|\$\w+)`)}$`, 'i');
+  new RegExp(`^${raw.join('').replaceAll('SERVER', String.raw`(?:n\d+|(?:old |new )?leader|\$\w+)`)}$`, 'i');
 
 const elect = (server = ''): string => `timeout ${server}; await leader ${server}`;
 
-/** Once time has passed, the cluster may have a leader. */
-const hasBegun = (above: string): boolean => /(^|;)\s*(await|wait|timeout|agree|logs|[@+]\d+\w*)\b/im.test(above);
-
 /** Any other word before `=` could be a field or a counter. */
-const isKey = (word: string, above: string): boolean =>
-  /^[a-z]$/.test(word) || new RegExp(String.raw`\b(${KV_OP_TYPES.join('|')}) +${word}\b`).test(above);
+const isKey = (word: string): boolean => /^([a-z]|k(ey)?\d*|foo|bar)$/.test(word);
 
-/** The condition for "a new leader", if the lines above tell who the old one is. */
-function newLeader(above: string): string | null {
-  const last = [
-    ...above.matchAll(/^[^#\n]*\b(?:(?:let (\w+) *=|(crash|disconnect|pause)|await) *leader\b *(.*))/gm),
-  ].at(-1);
-  const [, name, fault, rest = ''] = last ?? [];
-  const server = name ? `$${name}` : /^=? *(n\d+) *($|#|within)/.exec(rest)?.[1];
-  return fault ? 'leader' : server ? `leader != ${server}` : null;
+/** Returns the number of servers in a Raft group, or null if the rows differ in it, or spares may join. */
+function clusterSize({ setups }: Place): number | null {
+  const [size = null, ...others] = new Set(setups.map(({ servers }) => servers));
+  return others.length > 0 || setups.some(({ spares }) => spares > 0) ? null : size;
 }
 
-const CHANGES_MEMBERS =
-  /^(?:[^#\n]*[;{])?\s*(?:[@+]\S+\s+)?(?:add|remove|replace|promote|recover|nemesis\b[^#\n]*\bmembers)\b/im;
+const NUMBER_WORDS: readonly string[] = ['one', 'two', 'three', 'four', 'five'];
 
-/** Returns the number of servers in a Raft group, or null if it isn't the same throughout. */
-function clusterSize(above: string): number | null {
-  const [size = null, ...others] = new Set(setupsOf(above).map(({ servers }) => servers));
-  return others.length > 0 || CHANGES_MEMBERS.test(above) ? null : size;
+const REPAIRS: Readonly<Record<string, string>> = { crash: 'restart', pause: 'resume', disconnect: 'connect' };
+
+/** Returns a fault that lasts for a time. Its repair must find the same servers again. */
+function timedFault([, typed = '', servers = '', time]: readonly string[]): string {
+  const fault = typed.toLowerCase();
+  const repair = REPAIRS[fault];
+  if (/^([nsc]\d+|\$\w+)(, ?[nsc]\d+)*$/.test(servers))
+    return `${fault} ${servers}; wait ${time}; ${repair} ${servers}`;
+  if (/^(new )?leader$/.test(servers)) return `${fault} ${servers}; wait ${time}; ${repair} old leader`;
+  return `let chosen = ${servers}; ${fault} $chosen; wait ${time}; ${repair} $chosen`;
 }
 
 /** Matches an option whose parts are written as separate words, such as `lease reads`. */
@@ -45,8 +50,6 @@ const SPLIT_OPTION = new RegExp(
   String.raw`\b(?:${[...SETUP_WORDS.filter((word) => word.includes('-')), 'pre-vote'].join('|').replaceAll('-', '[ _]')})\b`,
   'i',
 );
-
-const lastClient = (above: string): string => [...above.matchAll(/\bcall (c\d+)/g)].at(-1)?.[1] ?? 'c1';
 
 const FIXED_ELECTION = phrase`election(?:[ _-]?(?:timeout|interval))?(?: ?[=:] ?| )(\d+) ?(ms|s)?`;
 
@@ -66,20 +69,22 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(?:enable )?(pre-?vote|check-?quorum|read-?index|lease-reads)(?: true)?`, '$1 on'],
   [phrase`(?:disable|no) (pre-?vote|check-?quorum|read-?index|lease-reads|no-?op)`, '$1 off'],
   // servers
-  [phrase`leader (?:= ?|is )?(n\d+)`, ([, server], above) => (hasBegun(above) ? null : elect(server))],
+  [phrase`leader (?:= ?|is )?(n\d+)`, ([, server], { part }) => (part === 'setup' ? elect(server) : null)],
   [
     phrase`(n\d+) (?:is|becomes) leader`,
-    ([, server], above) => (hasBegun(above) ? `await leader ${server}` : elect(server)),
+    ([, server], { part }) => (part === 'setup' ? elect(server) : `await leader ${server}`),
   ],
   [phrase`(?:make|elect) ((?:[ns]|node|server)\d+|[A-G]|\$\w+)(?: as)?(?: leader)?`, ([, server]) => elect(server)],
   [phrase`(SERVER) (crash|restart|pause|resume|timeout)(?:e?s)?`, '$2 $1'],
   [phrase`(?:(SERVER) times out|(?:time out|(?:start )?election(?: on)?) (SERVER))`, 'timeout $1$2'],
   [phrase`start (n\d+|down)`, 'restart $1'],
-  [phrase`stop (SERVER)`, 'crash $1'],
+  [phrase`start (?:all|down) (?:servers|nodes)`, 'restart down'],
+  [phrase`stop (?:the )?(workload|nemesis)`, '$1 off'],
+  [phrase`stop (.+)`, 'crash $1'],
   [phrase`transfer (?:leader(?:ship)? )?(?:to )?(.+)`, 'transfer $1'],
-  [phrase`add (learner|voter|witness) (.+)`, 'add $2 as $1'],
-  [phrase`pause (n\d+|\$\w+) (?:for )?(\d.*)`, 'pause $1; wait $2; resume $1'],
-  [phrase`crash (n\d+|\$\w+) for (\d.*)`, 'crash $1; wait $2; restart $1'],
+  [phrase`add (learner|witness)(?:e?s)? (.+)`, 'add $2 as $1'],
+  [phrase`(pause) (n\d+|\$\w+) (\d.*)`, timedFault],
+  [phrase`(crash|pause|disconnect) (.+) for (\d.*)`, timedFault],
   // network
   [
     phrase`(cut|mend|link) (?:link |between )*(SERVER)(?: ?(?:<->|--?|,|\|) ?| and | from | )(SERVER|rest)( [ld].*)?`,
@@ -94,13 +99,16 @@ const STATEMENTS: readonly Rewrite[] = [
     phrase`(drop|delay|deliver|duplicate) (AppendEntries|\w+(?<!s)) (?:from )?(SERVER ?> ?(?!followers|servers|all|rest)(?:any )?[\w$]+(?: \d.*)?)`,
     '$1 next $2 $3',
   ],
-  [phrase`(?:delay|latency|slow) (SERVER ?<?> ?SERVER) (?:by )?(\d.*)`, 'link $1 latency $2'],
+  [
+    phrase`(?:delay|latency|slow) (SERVER(?:, ?SERVER)* ?<?> ?(?:SERVER(?:, ?SERVER)*|rest|followers)) (?:by )?(\d.*)`,
+    'link $1 latency $2',
+  ],
   [phrase`(?:disconnect|isolate) (.+) from (.+)`, 'cut $1 <> $2'],
   [phrase`cut(?: off)? (SERVER)(?: off)?`, 'cut $1 <> rest'],
   [phrase`heal (SERVER)`, 'mend $1 <> rest'],
   [phrase`(?:heal (?:all|network|partitions?)|unpartition)`, 'heal'],
   [phrase`partition (.+?)(?: from | vs | ?/ ?)(.+)`, 'partition $1 | $2'],
-  [phrase`partition [[({](.+?)[\])}][ ,|]*[[({](.+)[\])}]`, 'partition $1 | $2'],
+  [phrase`partition [[({](.+)[\])}]`, ([, sets = '']) => `partition ${sets.split(/[\])}][ ,|]*[[({]/).join(' | ')}`],
   // requests
   [phrase`(?:call )?(?:write|set) (.+)`, 'put $1'],
   [phrase`(?:call )?read (.+)`, 'get $1'],
@@ -114,10 +122,6 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(?:expect )?never (?!.*(?: and |&&))(.+)`, 'always not $1'],
   [phrase`expect always (.+)`, 'always $1'],
   [phrase`(await .+) (?:timeout|in) (\d.*)`, '$1 within $2'],
-  [
-    phrase`await (?:new|another) leader( within .+)?`,
-    ([, limit = ''], above) => (newLeader(above) ? null : `let previous = leader; await leader != $previous${limit}`),
-  ],
   [phrase`((?:await|expect) leader (?:= )?[n\d, ]+) or (?:leader (?:= )?)?(n\d+.*)`, '$1, $2'],
   [phrase`(expect|always) (.+) (?:and|&&) (.+)`, '$1 $2; $1 $3'],
   [phrase`repeat (\d+) ?(?:times|x)`, 'repeat $1'],
@@ -125,19 +129,21 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`await (n\d+|\$\w+) (?:steps|to step) down( within .+)?`, 'await $1.role = follower$2'],
   [
     phrase`expect (SERVER\.\w+) ?= ?(\w+) or (?:\1 ?= ?)?(n?\d+|none|follower|candidate|leader|down)`,
-    ([, field, one, other], above) =>
-      /^\s*by\s+hand\b/im.test(above) ? null : `if not ${field} = ${one} { expect ${field} = ${other} }`,
+    ([, field, one, other], { part }) =>
+      part === 'by hand' ? null : `if not ${field} = ${one} { expect ${field} = ${other} }`,
   ],
   [phrase`(?:let \$(\w+)|\$?(old\w*)) ?= ?(.+)`, 'let $1$2 = $3'],
   [phrase`((?:[^"]|"[^"]*")*?)//(.*)`, '$1#$2'],
 ];
 
 const CONDITIONS: readonly Rewrite[] = [
-  [phrase`(?:(?:new|another) leader|leader change[sd])`, (_, above) => newLeader(above)],
+  [phrase`(?:(?:another|different) leader|leader change[sd]|new leader (?:is )?elected)`, 'new leader'],
+  [phrase`(?:all )?logs (?:are )?(?:match|equal|converged?|consistent|identical|(?:the )?same|in sync)`, 'logs agree'],
+  [phrase`members ?= ?(.+)`, 'voters = $1'],
   [phrase`leader (?:= ?|is )?none`, 'no leader'],
   [phrase`leader (?:(?:is )?elected|exists|!= ?none)`, 'leader'],
   [phrase`leader (?:is )?not (?:in )?(.+)`, 'leader != $1'],
-  [phrase`(?:leader (?:is|in|among)|new leader) (.+)`, 'leader $1'],
+  [phrase`(?:leader (?:is|in|among)|new leader(?: is| =)?) (.+)`, 'leader $1'],
   [phrase`(?:one|1|single) leader`, 'count of leaders = 1'],
   [phrase`(?:two|2) leaders`, 'count of leaders = 2'],
   [phrase`(leaders|followers|up|down) ?([<>!=].*)`, 'count of $1 $2'],
@@ -153,9 +159,9 @@ const CONDITIONS: readonly Rewrite[] = [
   ],
   [
     phrase`(SERVER)(?:\.| has )(\w+)( ?!?= ?\S+)`,
-    ([, server, key = '', rest], above) => (isKey(key, above) ? `value ${key}${rest} on ${server}` : null),
+    ([, server, key = '', rest]) => (isKey(key) ? `value ${key}${rest} on ${server}` : null),
   ],
-  [phrase`(\w+) ?!?=.+`, ([whole, key = ''], above) => (isKey(key, above) ? `value ${whole}` : null)],
+  [phrase`(\w+) ?!?=.+`, ([whole, key = '']) => (isKey(key) ? `value ${whole}` : null)],
   [phrase`value (\w+) ?!= ?(\S+(?: on SERVER)?)`, 'not value $1=$2'],
   [phrase`no value (\w+) (on .+)`, 'value $1=none $2'],
   [phrase`(value|committed) (\w+) (\w+(?: on .+)?)`, '$1 $2=$3'],
@@ -165,9 +171,9 @@ const CONDITIONS: readonly Rewrite[] = [
   [phrase`(?:commit(?:ted)? (\w+ ?= ?\S+)|(\w+ ?= ?\S+) (?:is )?committed)`, 'committed $1$2 on 1'],
   [
     phrase`(committed .+ on) (?:all|servers|(?:a )?(majority))`,
-    ([, start, majority], above) => {
-      const size = clusterSize(above);
-      return size === null ? null : `${start} ${majority ? Math.floor(size / 2) + 1 : size}`;
+    ([, start, share], place) => {
+      const size = clusterSize(place);
+      return size === null ? null : `${start} ${share ? majority(size) : size}`;
     },
   ],
   [phrase`(committed .+ on \d+) (?:nodes|servers)`, '$1'],
@@ -178,7 +184,10 @@ const CONDITIONS: readonly Rewrite[] = [
   [phrase`(c\d+)(?:[ .]answer)? ?(!?=.+)`, 'answer $1 $2'],
   [phrase`answer (c\d+) (\w+)`, 'answer $1 = $2'],
   [phrase`answer (c\d+) ?!= ?(.+)`, 'not answer $1 = $2'],
-  [phrase`answer ?(!?=.+)`, ([, rest], above) => `answer ${lastClient(above)} ${rest}`],
+  [
+    phrase`answer ?(!?=.+)`,
+    ([, rest], { setups }) => (setups.every(({ clerks }) => clerks === 1) ? `answer c1 ${rest}` : null),
+  ],
   [phrase`(?:no (?!violations)|! ?|un(?=committed))(.+)`, 'not $1'],
 ];
 
@@ -186,25 +195,34 @@ const CONDITIONS: readonly Rewrite[] = [
 const WORDS: readonly Rewrite[] = [
   [/(!?)={2,}/, '$1='],
   [SPLIT_OPTION, ([option = '']) => option.replace(/[ _]/g, '-')],
-  [/ (?:the|a|an)(?= (?:new |old )?(?:leader|follower|candidate|rest|network|partition|answer))/, ''],
+  [
+    / (?:the|a|an)(?= (?:new |old )?(?:leader|follower|candidate|server|node|majority|minority|rest|other|network|partition|answer))/,
+    '',
+  ],
+  [/\b(?:crashed|dead|former|previous|original|isolated) leader\b/, 'old leader'],
+  [/\bcurrent (?=leader)/, ''],
+  [
+    / (one|two|three|four|five)(?= (?:more |other )?(?:follower|server|node))/,
+    ([, word = '']) => ` ${NUMBER_WORDS.indexOf(word) + 1}`,
+  ],
   [/\b(?:node|server) (?:n|(?=\d))/, 'n'],
   [/\bclient (?:c|(?=\d+ \w))/, 'c'],
-  [/(?<!any) (\d+) (followers|servers|nodes)$/, ' any $1 $2'],
-  [/(?<=\bn\d+|leader) and (?=([nsS]\d+|[A-G])(?![.\w])|any )/, ', '],
+  [/(?<!any|committed .*) (\d+) (?:more |other )?((?:follower|server|node)s?)(?=$| for | from | ?\|)/, ' any $1 $2'],
+  [/(?<=\bn\d+|leader) and (?=([nsS]\d+|[A-G])(?![.\w])|any |follower\b|\d+ follower)/, ', '],
   [/\b(nextIndex|matchIndex)(?:[[(]([$\w]+)[\])]|\.(n\d+))/i, '$1 for $2$3'],
   [/\bothers\b/, 'rest'],
   [/\ball nodes\b/, 'servers'],
-  [/(?<=votedFor ?!?= ?)(null|nil)$/, 'none'],
+  [/(?<=^(?:await|expect|always|if) .*= ?)(null|nil|undefined)(?=$| on | within )/, 'none'],
   [/\.snapshot(?= ?[<>!=]|$)/i, '.snapshotIndex'],
   [/\.(?!term\b)(log\.length|\w+)/g, ([, name = '']) => `.${FIELD_ALIASES.get(name.toLowerCase()) ?? name}`],
   [/(?<=\w)[.:]$/, ''],
 ];
 
-function rewritten(text: string, rewrites: readonly Rewrite[], above: string): string[] {
+function rewritten(text: string, rewrites: readonly Rewrite[], place: Place): string[] {
   const results = rewrites.map(([pattern, meant]) =>
     typeof meant === 'string'
       ? text.replace(pattern, meant)
-      : text.replace(pattern, (...parts) => meant(parts, above) ?? parts[0]),
+      : text.replace(pattern, (...parts) => meant(parts, place) ?? parts[0]),
   );
   return results.filter((result) => result !== text);
 }
@@ -228,25 +246,24 @@ export function optionMeant(statement: string): string | null {
 const MAX_CHARACTERS = 200;
 
 /** Returns what a refused statement may mean, the likeliest first. */
-export function rewritesOf(statement: string, above: string): string[] {
+export function rewritesOf(statement: string, place: Place): string[] {
   if (statement.length > MAX_CHARACTERS) return [];
   const [, start, condition = '', limit = ''] =
     /^((?:await|expect|always|if|reach) +(?:not )?)(.+?)( within .+)?$/i.exec(statement) ?? [];
   return [
     // A quoted value stays as it is.
-    ...(statement.includes('"') ? [] : rewritten(statement, WORDS, above).slice(0, 1)),
-    ...rewritten(statement, STATEMENTS, above),
-    ...rewritten(condition, CONDITIONS, above).map((meant) => `${start}${meant}${limit}`),
+    ...(statement.includes('"') ? [] : rewritten(statement, WORDS, place).slice(0, 1)),
+    ...rewritten(statement, STATEMENTS, place),
+    ...rewritten(condition, CONDITIONS, place).map((meant) => `${start}${meant}${limit}`),
   ];
 }
 
-/** Returns our name for a process that the paper calls S1, or a post node1 or A, and for a variable without its `$`. */
-export function nameMeant(word: string, above: string): string | null {
-  if (/^\w+$/.test(word) && new RegExp(String.raw`\blet +${word}\b`).test(above)) return `$${word}`;
+/** Returns our name for a process that the paper calls S1, or a post node1 or A. */
+export function nameMeant(word: string, { setups }: Place): string | null {
   if (/^[A-G]$/.test(word)) return `n${'ABCDEFG'.indexOf(word) + 1}`;
   if (/^client\d+$/i.test(word)) return word.replace(/\D+/, 'c');
   if (!/^(s|node|server)[-_]?\d+$/i.test(word)) return null;
   // In a sharded store, s1 belongs to the shard controller.
-  const isController = /^s[-_]?\d/i.test(word) && setupsOf(above).some(({ shards }) => shards > 0);
+  const isController = /^s[-_]?\d/i.test(word) && setups.some(({ shards }) => shards > 0);
   return isController ? null : word.replace(/\D+/, 'n');
 }

@@ -14,7 +14,7 @@ import {
 import { SYNTAX_LIMITS } from './bounds.ts';
 import { readLinesByHand } from './byHand.ts';
 import { NETWORK_CHANGES, readCommand } from './commands.ts';
-import { readCondition } from './conditions.ts';
+import { readCheck } from './conditions.ts';
 import type { ScenarioError } from './errors.ts';
 import { JOB_OPTION_WORDS } from './jobLines.ts';
 import { logsStatement } from './logsLine.ts';
@@ -25,7 +25,9 @@ import {
   errorAt,
   isAtEnd,
   ParseError,
+  type Phrase,
   peek,
+  peekSecond,
   type Reader,
   readString,
   recordError,
@@ -46,7 +48,7 @@ import {
   skipEmptyLines,
   unknownLineError,
 } from './statements.ts';
-import { type Token, tokenAt } from './tokens.ts';
+import type { Token } from './tokens.ts';
 
 export type { ScenarioError };
 
@@ -125,6 +127,34 @@ export function setupsOf(text: string): Setup[] {
   return [setup, ...varied.slice(1).map((_, index) => readRow(index + 1).setup)];
 }
 
+/** Whether a text ends before its script begins. A `logs` line begins it. */
+export function isOnlySetup(text: string): boolean {
+  const reader = createReader(text, setupCounts(DEFAULT_SETUP), SCRIPT_WORDS);
+  readHeader(reader);
+  return readSetup(reader, 0).history.length === 0 && peek(reader).kind === 'end';
+}
+
+/** Returns the phrases of a text that may have errors. A phrase comes after those inside it. */
+export function listPhrases(text: string): readonly Phrase[] {
+  const reader = createReader(text, setupCounts(DEFAULT_SETUP), SCRIPT_WORDS);
+  reader.phrases = [];
+  readHeader(reader);
+  readSetup(reader, 0);
+  readStatements(reader, 0, 1);
+  readLinesByHand(reader);
+  return reader.phrases;
+}
+
+/** Like `listPhrases`, but for a single command. */
+export function listCommandPhrases(text: string, setup: Setup): readonly Phrase[] {
+  const phrases: Phrase[] = [];
+  readAlone(text, setup, (reader) => {
+    reader.phrases = phrases;
+    return readCommand(reader);
+  });
+  return phrases;
+}
+
 /** Returns the keywords that can follow `text`, for autocompletion. The list is empty where free text is expected. */
 export function completionsAfter(text: string): readonly string[] {
   const words = new Set<string>();
@@ -146,7 +176,7 @@ export function parseCondition(
   text: string,
   setup: Setup,
 ): { readonly ok: true; readonly condition: Condition } | { readonly ok: false; readonly error: ScenarioError } {
-  const read = readAlone(text, setup, readCondition);
+  const read = readAlone(text, setup, readCheck);
   return read.ok ? { ok: true, condition: read.value } : read;
 }
 
@@ -290,9 +320,10 @@ function readSetup(
 function isScriptLine(reader: Reader, token: Token): boolean {
   if (token.kind !== 'word') return false;
   if (/^[@+]/.test(token.text) || token.text === 'by') return true;
+  if (token.text === 'logs') return peekSecond(reader).text === 'agree';
   if (!SCRIPT_WORDS.includes(token.text)) return false;
   if (!SETUP_WORDS.includes(token.text)) return true;
-  const next = tokenAt(reader.source, token.offset + token.length);
+  const next = peekSecond(reader);
   // A bad value must not end the setup, or the setup lines below it would be reported as errors too.
   if (token.text === 'network') return NETWORK_CHANGES.some((word) => word === next.text);
   if (token.text === 'duplicate' && next.text === 'next') return true;

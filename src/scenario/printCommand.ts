@@ -14,6 +14,7 @@ import type {
 } from '../model/scenario/command.ts';
 import { SETUP_OPTIONS } from '../model/scenario/setup.ts';
 import { DEFAULT_NEMESIS, DEFAULT_WORKLOAD } from './bounds.ts';
+import { readsLikeRestart } from './nouns.ts';
 import {
   joinWords,
   printPercent,
@@ -33,8 +34,10 @@ export function printCommand(command: Command): string {
       const first = command.first ? ` to ${printSelector(command.first)}` : '';
       return `call ${printSelector(command.clerk)} ${printCall(command.call)}${via || first}`;
     }
-    case 'start':
-      return `start ${printSelection(command.nodes)} ${quoteIfNeeded(command.value)}`;
+    case 'start': {
+      const { nodes, value } = command;
+      return `start ${printSelection(nodes)} ${readsLikeRestart(nodes, value) ? `"${value}"` : quoteIfNeeded(value)}`;
+    }
     case 'workload':
       return joinWords(
         'workload',

@@ -17,7 +17,9 @@ export function printCondition(condition: Condition): string {
     case 'no violation':
     case 'linearizable':
     case 'not linearizable':
+    case 'new leader':
     case 'terms agree':
+    case 'logs agree':
     case 'joint':
     case 'appends once':
     case 'job done':

@@ -9,9 +9,21 @@ import {
   type ServerField,
 } from '../model/scenario/scenario.ts';
 import { JOB_QUANTITY_WORDS, readJobQuantity } from './jobConditions.ts';
-import { acceptWord, errorAt, expectWord, isNext, peek, type Reader, takeToken, unexpectedToken } from './reader.ts';
+import {
+  acceptWord,
+  errorAt,
+  expectWord,
+  isNext,
+  peek,
+  peekSecond,
+  type Reader,
+  takeToken,
+  unexpectedToken,
+} from './reader.ts';
 import { parseTime, parseWholeNumber, peekTime, readInteger } from './readValues.ts';
 import {
+  acceptLeaderAge,
+  asClients,
   checkVariable,
   isSelectorStart,
   readAnyCounts,
@@ -94,7 +106,10 @@ function readQuantity(reader: Reader): Quantity {
   if (acceptWord(reader, 'copies')) return readCopies(reader);
   const ofClerks = CLERK_QUANTITIES.find((word) => word === token.text);
   if (ofClerks) {
-    return { kind: consume(reader, ofClerks), clerks: acceptWord(reader, 'of') ? readSelection(reader) : null };
+    return {
+      kind: consume(reader, ofClerks),
+      clerks: acceptWord(reader, 'of') ? readSelection(reader).map(asClients) : null,
+    };
   }
   if (SHARD_QUANTITY_WORDS.some((word) => word === token.text)) return readShardQuantity(reader);
   if (JOB_QUANTITY_WORDS.includes(token.text)) return readJobQuantity(reader);
@@ -127,8 +142,7 @@ function readCopies(reader: Reader): Quantity {
     ? readInteger(reader, { kind: 'option', word: 'term' }, [1, MAX_NUMBER])
     : null;
   // In `applied copies of entry 2 on 3`, the `on` belongs to the condition.
-  const { offset, length } = peek(reader);
-  const isOn = isSelectorStart(tokenAt(reader.source, offset + length)) && acceptWord(reader, 'on');
+  const isOn = isSelectorStart(peekSecond(reader)) && acceptWord(reader, 'on');
   return { kind: 'copies', index, term, ...(isOn && { on: readSelection(reader) }) };
 }
 
@@ -159,6 +173,7 @@ export function nextFieldName(reader: Reader): string | null {
     if (!isAny) break;
     token = after(token);
   }
+  if (/^(old|new)$/.test(token.text) && /^leader\b/.test(after(token).text)) token = after(token);
   if (token.kind !== 'word' || parseTime(token.text) !== null) return null;
   const next = after(token);
   const inGroup = token.text === 'group' ? next.text : next.text === 'of' ? after(next).text : '';
@@ -180,6 +195,7 @@ function readFieldQuantity(reader: Reader): Quantity {
 /** Reads `selector.field`, where the field is one of `fields`. The picture calls currentTerm `term`. */
 export function readNodeField<F extends string>(reader: Reader, fields: readonly F[]): { node: Selector; field: F } {
   const counts = readAnyCounts(reader);
+  const aged = /^leader\b/.test(peekSecond(reader).text) ? acceptLeaderAge(reader) : null;
   const first = peek(reader);
   const isInGroup = !first.text.includes('.');
   if (isInGroup) takeToken(reader);
@@ -197,11 +213,13 @@ export function readNodeField<F extends string>(reader: Reader, fields: readonly
   const owner = { ...token, length: point };
   if (!isInGroup) {
     takeToken(reader);
-    return { node: wrapInAny(selectorOfWord(reader, owner, word, counts.length > 0), counts), field };
+    return { node: wrapInAny(aged ?? selectorOfWord(reader, owner, word, counts.length > 0), counts), field };
   }
   const group = checkGroupId(reader, owner, word);
   takeToken(reader);
   const of: Selector =
-    first.text === 'group' ? { kind: 'servers' } : selectorOfWord(reader, first, first.text, counts.length > 0);
+    first.text === 'group'
+      ? { kind: 'servers' }
+      : (aged ?? selectorOfWord(reader, first, first.text, counts.length > 0));
   return { node: wrapInAny({ kind: 'of', group, of }, counts), field };
 }

@@ -1,6 +1,8 @@
 // The parser's state (position and errors) and its basic functions, which read a keyword, a value or a symbol. Errors are thrown
 // as `ParseError` and caught where parsing can continue.
+import type { Command, SelectorList } from '../model/scenario/command.ts';
 import { idsOfKind } from '../model/scenario/processes.ts';
+import type { Condition } from '../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS, SETUP_OPTIONS, type Setup } from '../model/scenario/setup.ts';
 import { explainChineseTyping } from './chineseTyping.ts';
 import type { LookalikeCharacter, ScenarioError, SyntaxProblem } from './errors.ts';
@@ -68,6 +70,18 @@ export interface TextPart {
   readonly count: number;
 }
 
+/** A piece of a statement with its position, for a program that rewrites texts. */
+export type Phrase = { readonly start: number; readonly end: number } & PhraseBody;
+
+type PhraseBody =
+  | { readonly kind: 'command'; readonly command: Command }
+  | { readonly kind: 'check'; readonly condition: Condition }
+  | { readonly kind: 'selection'; readonly selection: SelectorList }
+  /** A selector or noun that a space doesn't separate from the next one. */
+  | { readonly kind: 'joined' }
+  /** A text or value that needs quotes, because it reads like a selector. */
+  | { readonly kind: 'unquoted'; readonly text: string };
+
 /** The parser's state: its position in the text, and the names and errors found so far. */
 export interface Reader {
   readonly source: string;
@@ -95,6 +109,8 @@ export interface Reader {
   readonly parts: TextPart[];
   /** Collects the keywords that are valid at the end of the text (`completionsAfter`). null: completions aren't needed. */
   readonly lastWords: Set<string> | null;
+  /** Collects the phrases of the text (`listPhrases`). null: they aren't needed. */
+  phrases: Phrase[] | null;
 }
 
 /** Thrown and caught inside the parser. Callers of `parse` never see it. */
@@ -113,7 +129,8 @@ export function createReader(
   completions: Set<string> | null = null,
 ): Reader {
   const place = { source, offset: 0, line: 1, lineStart: 0, ahead: null, lastValue: null, isRequestLine: false };
-  return { ...place, blocks: [], counts, names: new Set(), errors: [], parts: [], firstWords, lastWords: completions };
+  const found = { blocks: [], names: new Set<string>(), errors: [], parts: [], phrases: null };
+  return { ...place, ...found, counts, firstWords, lastWords: completions };
 }
 
 /** Returns the next token without consuming it. */
@@ -219,6 +236,22 @@ export function takeCode(reader: Reader, brace: Token): string {
 export function recordPart(reader: Reader, word: string, { offset: start, text: written }: Token, count = 1): void {
   const end = start + reader.source.slice(start, reader.offset).trimEnd().length;
   reader.parts.push({ word, written, start, end, count });
+}
+
+/** Records the text from the given token to the current position as a `Phrase`. */
+export function recordPhrase(reader: Reader, { offset: start }: Token, body: PhraseBody): void {
+  reader.phrases?.push({ start, end: start + reader.source.slice(start, reader.offset).trimEnd().length, ...body });
+}
+
+/** Throws the error of a phrase that is well formed, but has no clear meaning. A list of phrases includes such ones. */
+export function refusePhrase(reader: Reader, token: Token, problem: SyntaxProblem): void {
+  if (reader.phrases === null) throw errorAt(reader, token, problem);
+}
+
+/** Returns the token after the next one. */
+export function peekSecond(reader: Reader): Token {
+  const { offset, length } = peek(reader);
+  return tokenAt(reader.source, offset + length);
 }
 
 /** Records `words` as completions if the token is the last character of the text. */
@@ -345,7 +378,9 @@ function lookalike({ lastValue, lineStart }: Reader, token: Token): LookalikeCha
 export function errorAt(reader: Reader, token: Token, mistake: SyntaxProblem): ParseError {
   const explained =
     token.kind === 'word' ? explainChineseTyping(mistake, wordAround(reader, token), reader.firstWords) : mistake;
-  return new ParseError({ ...positionOf(reader, token.offset), length: Math.max(1, token.length), ...explained });
+  const variable = reader.names?.has(asWritten(reader, token)) && { isVariable: true as const };
+  const length = Math.max(1, token.length);
+  return new ParseError({ ...positionOf(reader, token.offset), length, ...variable, ...explained });
 }
 
 /** Returns the token's source text. For an empty token, such as a missing field after a dot, returns the character before it. */

@@ -3,8 +3,8 @@
 import { linesByHand } from '../model/scenario/byHand.ts';
 import { TRIAL_TAIL_MS } from './bounds.ts';
 import type { ScenarioError } from './errors.ts';
-import { nameMeant, optionMeant, rewritesOf } from './nearMisses.ts';
-import { parse } from './parse.ts';
+import { nameMeant, optionMeant, type Place, rewritesOf } from './nearMisses.ts';
+import { isOnlySetup, parse, setupsOf } from './parse.ts';
 import { printExactTime } from './print.ts';
 import { synonymsOf } from './synonyms.ts';
 import { tokenAt } from './tokens.ts';
@@ -42,11 +42,12 @@ export function repairsOf(text: string, error: ScenarioError): Repair[] {
   // `set nodes 3` gets no other repair, because a write to the key `nodes` would parse too.
   const option = optionMeant(text.slice(statement.from, statement.to));
   if (option !== null) return [{ text: replaced(text, statement, option), line }];
-  const above = text.slice(0, statement.from);
-  const name = nameMeant(text.slice(span.from, span.to), above);
+  const place = placeOf(text.slice(0, statement.from));
+  const word = text.slice(span.from, span.to);
+  const name = error.isVariable ? `$${word}` : nameMeant(word, place);
   const inPlace = [
     ...(name ? [replaced(text, span, name)] : []),
-    ...rewritesOf(text.slice(statement.from, statement.to), above).map((meant) => replaced(text, statement, meant)),
+    ...rewritesOf(text.slice(statement.from, statement.to), place).map((meant) => replaced(text, statement, meant)),
     ...wordRepairs(text, error, span),
   ];
   return [
@@ -54,6 +55,11 @@ export function repairsOf(text: string, error: ScenarioError): Repair[] {
     ...joinedLogs(text, line),
     ...otherLineRepairs(text, error),
   ];
+}
+
+function placeOf(above: string): Place {
+  const part = /^\s*by\s+hand\b/im.test(above) ? 'by hand' : isOnlySetup(above) ? 'setup' : 'script';
+  return { setups: setupsOf(above), part };
 }
 
 /** Joins neighbouring lines such as `log n1 4 5 5` into one `logs` line, if they give each log from n1 on once. */
@@ -104,7 +110,7 @@ function wordRepairs(text: string, error: ScenarioError, { from, to }: Span): st
     case 'bare-condition':
       return [prefix('expect')];
     case 'singular':
-      // A check of a server that is drawn at random would pass or fail by chance.
+      // In a check, the noun may mean one server, at least one, or all.
       return /\b(await|expect|always|if)\b/.test(text.slice(from - error.column + 1, from)) ? [] : [prefix('any')];
     case 'bug-without-on':
       return [prefix('on')];

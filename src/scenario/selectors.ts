@@ -7,17 +7,33 @@ import type { Bounds } from '../model/scenario/setupOption.ts';
 import { SYNTAX_LIMITS } from './bounds.ts';
 import type { MissingProcess } from './errors.ts';
 import type { NumberContext } from './expected.ts';
-import { acceptSymbol, errorAt, isNext, ParseError, peek, type Reader, takeToken, unexpectedToken } from './reader.ts';
+import { isNounBefore, judgeNounAfter } from './nouns.ts';
+import {
+  acceptSymbol,
+  errorAt,
+  expectWord,
+  isNext,
+  ParseError,
+  peek,
+  peekSecond,
+  type Reader,
+  recordPhrase,
+  refusePhrase,
+  takeToken,
+  unexpectedToken,
+} from './reader.ts';
 import { parseWholeNumber, readInteger } from './readValues.ts';
 import { readGroup } from './shards.ts';
 import { suggestWords } from './synonyms.ts';
-import { type Token, tokenAt } from './tokens.ts';
+import type { Token } from './tokens.ts';
 
 type SelectorWord = Exclude<Selector['kind'], 'id' | 'any' | 'name' | 'of' | 'with' | 'without'>;
 
 /** The words that select processes by their kind or current state. */
 export const SELECTOR_WORDS: readonly SelectorWord[] = [
   'leader',
+  'old leader',
+  'new leader',
   'leaders',
   'followers',
   'servers',
@@ -48,8 +64,6 @@ const SINGULAR: Readonly<Record<string, SelectorWord>> = {
   client: 'clerks',
 };
 
-export const SINGULAR_WORDS: readonly string[] = Object.keys(SINGULAR);
-
 const ALIASES: Readonly<Record<string, SelectorWord>> = { clients: 'clerks' };
 
 function selectorWordOf(word: string): SelectorWord | undefined {
@@ -58,25 +72,52 @@ function selectorWordOf(word: string): SelectorWord | undefined {
 
 const MAX_ANY_COUNT = SCENARIO_LIMITS.allServers + SETUP_OPTIONS.clerks.bounds[1];
 
+/** Reads one selector, with the nouns that only describe it, as in `all followers` or `server n3`. */
 export function readSelector(reader: Reader): Selector {
+  while (isNounBefore(peek(reader).text, peekSecond(reader).text)) {
+    const noun = takeToken(reader);
+    recordPhrase(reader, noun, { kind: 'joined' });
+  }
+  const first = peek(reader);
+  const selector = readBareSelector(reader);
+  const noun = peek(reader);
+  const word = selector.kind === 'any' ? selector.of.kind : selector.kind;
+  const role = judgeNounAfter(word, noun.text);
+  if (noun.kind !== 'word' || role === 'selector') return selector;
+  recordPhrase(reader, first, { kind: 'joined' });
+  if (role === 'unclear') refusePhrase(reader, noun, { code: 'two-selectors', first: word, second: noun.text });
+  else takeToken(reader);
+  return selector;
+}
+
+export function readBareSelector(reader: Reader): Selector {
   const counts = readAnyCounts(reader);
   const token = peek(reader);
-  if (!isSelectorStart(token)) {
-    throw unexpectedToken(reader, 'selector', [...SELECTOR_WORDS, 'any']);
-  }
-  takeToken(reader);
+  if (!isSelectorStart(token)) throw unexpectedToken(reader, 'selector', [...SELECTOR_WORDS, 'any']);
+  const aged = acceptLeaderAge(reader);
+  if (aged) expectWord(reader, 'leader');
+  else takeToken(reader);
   if (token.text === 'group')
     return wrapInAny(byEntry(reader, { kind: 'of', group: readGroup(reader), of: { kind: 'servers' } }), counts);
-  const named = inGroup(reader, selectorOfWord(reader, token, token.text, counts.length > 0));
+  const named = inGroup(reader, aged ?? selectorOfWord(reader, token, token.text, counts.length > 0));
   return wrapInAny(byEntry(reader, named), counts);
+}
+
+/** Consumes the first word of `old leader` or `new leader`, and returns that selector. */
+export function acceptLeaderAge(reader: Reader): Selector | null {
+  const { text } = peek(reader);
+  if (text !== 'old' && text !== 'new') return null;
+  // A variable of that name has probably lost its `$`.
+  if (reader.names?.has(text) && !/^leader\b/.test(peekSecond(reader).text)) return null;
+  takeToken(reader);
+  return { kind: `${text} leader` };
 }
 
 /** Reads an optional `with entry 4` or `without entry $i` after a selector. */
 function byEntry(reader: Reader, of: Selector): Selector {
   const kind = isNext(reader, 'with') ? 'with' : isNext(reader, 'without') ? 'without' : null;
   if (kind === null) return of;
-  const { offset, length } = peek(reader);
-  const entry = tokenAt(reader.source, offset + length);
+  const entry = peekSecond(reader);
   if (entry.kind !== 'word' || entry.text !== 'entry') return of;
   takeToken(reader);
   takeToken(reader);
@@ -95,23 +136,29 @@ export function readIntegerOrVariable(reader: Reader, use: NumberContext, bounds
 /** Reads an optional group after a selector, as in `leader of 101`. */
 function inGroup(reader: Reader, of: Selector): Selector {
   if (of.kind === 'id' || of.kind === 'name' || !isNext(reader, 'of')) return of;
-  const { offset, length } = peek(reader);
-  if (parseWholeNumber(tokenAt(reader.source, offset + length).text) === null) return of;
+  if (parseWholeNumber(peekSecond(reader).text) === null) return of;
   takeToken(reader);
   return { kind: 'of', group: readGroup(reader), of };
 }
 
-/** Reads a list of selectors. Spaces are enough to separate them, unless `commas` is 'demanded'. */
-export function readSelection(reader: Reader, commas: 'optional' | 'demanded' = 'optional'): SelectorList {
+/** Reads a list of selectors, separated by commas or spaces. */
+export function readSelection(reader: Reader): SelectorList {
+  const first = peek(reader);
   const selection = [readSelector(reader)];
-  while (acceptSymbol(reader, ',') || (commas === 'optional' && isSelectorStart(peek(reader)))) {
-    selection.push(readSelector(reader));
-  }
+  while (acceptSymbol(reader, ',') || isSelectorStart(peek(reader))) selection.push(readSelector(reader));
+  recordPhrase(reader, first, { kind: 'selection', selection });
   return selection;
 }
 
+/** Where only clients can stand, `all` means all clients. */
+export const asClients = (selector: Selector): Selector => (selector.kind === 'all' ? { kind: 'clerks' } : selector);
+
 /** Reads the servers to add to the cluster. For an unknown server, the error suggests more `spares`, not more `nodes`. */
 export function readNewMembers(reader: Reader): SelectorList {
+  const role = peek(reader);
+  // Here the noun isn't idle: `add learner n6` would add a voter.
+  if (/^(learner|witness)/.test(role.text) && isNounBefore(role.text, peekSecond(reader).text))
+    refusePhrase(reader, role, { code: 'role-first' });
   try {
     return readSelection(reader);
   } catch (problem) {
@@ -236,6 +283,8 @@ export function isSelectorStart(token: Token): boolean {
     text === 'any' ||
     text.startsWith('$') ||
     text === 'group' ||
+    text === 'old' ||
+    text === 'new' ||
     /^[ncswmf]\d+$/.test(text) ||
     Object.hasOwn(SINGULAR, text) ||
     selectorWordOf(text) !== undefined

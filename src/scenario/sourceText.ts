@@ -10,7 +10,7 @@ import type { TextPart } from './reader.ts';
 import { diffSetup } from './setupLines.ts';
 
 /** Replaces the characters from `start` to `end` with `text`. */
-interface Edit {
+export interface Edit {
   readonly start: number;
   readonly end: number;
   readonly text: string;

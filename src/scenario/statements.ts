@@ -12,7 +12,7 @@ import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import type { ShownPart } from '../model/scenario/shownPart.ts';
 import { DEFAULT_AWAIT_MS, SYNTAX_LIMITS } from './bounds.ts';
 import { COMMAND_WORDS, missingClientError, readCommand } from './commands.ts';
-import { CONDITION_WORDS, readCondition } from './conditions.ts';
+import { CONDITION_WORDS, readCheck } from './conditions.ts';
 import type { LessonBlockKind, StatementBlockKind } from './expected.ts';
 import { printCondition } from './printCondition.ts';
 import { isAmountStart, isFieldNext, readAmount } from './quantities.ts';
@@ -27,6 +27,7 @@ import {
   ParseError,
   peek,
   peekName,
+  peekSecond,
   type Reader,
   readEither,
   readOneOf,
@@ -216,7 +217,7 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Lesson
   takeToken(reader);
   switch (word) {
     case 'await': {
-      const condition = readCondition(reader);
+      const condition = readCheck(reader);
       return {
         do: 'await',
         condition,
@@ -224,7 +225,7 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Lesson
       };
     }
     case 'expect':
-      return { do: 'expect', condition: readCondition(reader) };
+      return { do: 'expect', condition: readCheck(reader) };
     case 'always':
       return readAlways(reader);
     case 'note':
@@ -246,7 +247,7 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Lesson
     case 'repeat':
       return readRepeat(reader, depth, rounds);
     case 'if':
-      return { do: 'if', condition: readCondition(reader), body: readBlock(reader, depth, rounds, 'if-block') };
+      return { do: 'if', condition: readCheck(reader), body: readBlock(reader, depth, rounds, 'if-block') };
     case 'choose':
       return readChoose(reader, depth, rounds);
     case 'let':
@@ -263,7 +264,7 @@ function readAction(reader: Reader, depth: number, rounds: number, about: Lesson
 /** Reads the condition of `always`. Slow conditions are rejected, because the condition is checked after every step. */
 function readAlways(reader: Reader): ScriptAction {
   const token = peek(reader);
-  const condition = readCondition(reader);
+  const condition = readCheck(reader);
   if (needsWholeHistory(condition)) {
     throw errorAt(reader, token, { code: 'always-of-history', word: printCondition(condition) });
   }
@@ -393,7 +394,7 @@ function readNewName(reader: Reader): string {
 export function unknownLineError(reader: Reader, part: 'setup' | 'script' = 'script'): ParseError {
   const token = peek(reader);
   if (token.text === 'raft') return errorAt(reader, token, { code: 'late-header' });
-  if (SETUP_WORDS.includes(token.text)) {
+  if (SETUP_WORDS.includes(token.text) && peekSecond(reader).text !== 'agree') {
     const isOfLinks = ['latency', 'loss', 'duplicate'].includes(token.text);
     return errorAt(reader, token, { code: isOfLinks ? 'late-link-setup' : 'late-setup', word: token.text });
   }

@@ -14,7 +14,7 @@ import { SHOWN_PARTS, type ShownPart } from '../model/scenario/shownPart.ts';
 import { checkPuzzleStep, printAllowedMove, readAllowedMove } from './allowedMoves.ts';
 import { SYNTAX_LIMITS } from './bounds.ts';
 import { readCommand } from './commands.ts';
-import { readCondition } from './conditions.ts';
+import { readCheck } from './conditions.ts';
 import type { LessonBlockKind, LessonTextKind } from './expected.ts';
 import { printCommand } from './printCommand.ts';
 import { printCondition } from './printCondition.ts';
@@ -34,13 +34,16 @@ import {
   readOneOf,
   readString,
   recordPart,
+  recordPhrase,
+  refusePhrase,
   takeCaption,
   takeToken,
   unexpectedToken,
 } from './reader.ts';
-import { parseTime, parseWholeNumber, peekTime } from './readValues.ts';
+import { parseTime, peekTime } from './readValues.ts';
 import { isSelectorStart, readIntegerOrVariable, readSelection } from './selectors.ts';
-import { type Token, valueTokenAt } from './tokens.ts';
+import { findStopMistake } from './stopMistake.ts';
+import type { Token } from './tokens.ts';
 
 /** Reads the block of a question or goal. `lines` maps each keyword to the function that reads the rest of its line. */
 export type BlockReader = (block: LessonBlockKind, lines: Readonly<Record<string, (keyword: Token) => void>>) => void;
@@ -123,8 +126,10 @@ export function readShownParts(reader: Reader): readonly ShownPart[] {
 export function readStop(reader: Reader, about: LessonFocus | null): StopAction {
   const token = peek(reader);
   const text = readText(reader, 'stop-text');
-  if (token.kind === 'word' && isSelection(text)) {
-    throw errorAt(reader, token, { code: 'stop-of-server', found: text });
+  const mistake = token.kind === 'word' ? findStopMistake(text) : null;
+  if (mistake) {
+    recordPhrase(reader, token, { kind: 'unquoted', text });
+    refusePhrase(reader, token, mistake);
   }
   return { do: 'stop', about, text };
 }
@@ -149,7 +154,7 @@ export function readQuestion(reader: Reader, about: LessonFocus | null, readLine
       latest('correct').isCorrect = true;
     },
     if: () => {
-      latest('if').condition = readCondition(reader);
+      latest('if').condition = readCheck(reader);
     },
     because: () => {
       latest('because').because = readText(reader, 'because-text', '', SYNTAX_LIMITS.reasonWords);
@@ -196,7 +201,7 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
   };
   readLines('goal-block', {
     reach: () => {
-      reach.push(readCondition(reader));
+      reach.push(readCheck(reader));
     },
     hint: () => {
       hints.push(readText(reader, 'hint-text'));
@@ -217,15 +222,15 @@ export function readGoal(reader: Reader, about: LessonFocus | null, readLines: B
     lost: () => readRemark('lost'),
     remark: () => readRemark('remark'),
     if: (keyword) => {
-      remarkAbove(keyword).conditions.push(readCondition(reader));
+      remarkAbove(keyword).conditions.push(readCheck(reader));
     },
     unless: (keyword) => {
       const remark = remarkAbove(keyword);
-      remark.unless = [...(remark.unless ?? []), readCondition(reader)];
+      remark.unless = [...(remark.unless ?? []), readCheck(reader)];
     },
     until: (keyword) => {
       if (hints.length === 0) throw errorAt(reader, keyword, { code: 'no-hint-above' });
-      hintEnds.push({ hint: hints.length - 1, condition: readCondition(reader) });
+      hintEnds.push({ hint: hints.length - 1, condition: readCheck(reader) });
     },
   });
   recordPart(reader, 'goal', start);
@@ -265,18 +270,11 @@ function readText(reader: Reader, what: LessonTextKind, stops = '', most: number
   return text;
 }
 
-/** Whether a text looks like a list of selectors: `n3`, `any follower`. */
-function isSelection(text: string): boolean {
-  return text
-    .split(/[\s,]+/)
-    .every((word) => parseWholeNumber(word) !== null || isSelectorStart(valueTokenAt(word, 0, () => false)));
-}
-
 /** Prints a stop, question or goal, without its `about` and `show` lines. */
 export function printStop(action: StopAction): string[] {
   switch (action.do) {
     case 'stop':
-      return [`stop ${isSelection(action.text) ? quoteLine(action.text, action.text) : quoteLine(action.text)}`];
+      return [`stop ${findStopMistake(action.text) ? quoteLine(action.text, action.text) : quoteLine(action.text)}`];
     case 'question':
       return [
         `question ${quoteLine(action.text, '{')} {`,

@@ -11,7 +11,7 @@ import { ROLE_WORDS, type Scenario } from '../model/scenario/scenario.ts';
 import { statementLines } from '../model/scenario/walkScript.ts';
 import { CONDITION_WORDS, readCondition } from './conditions.ts';
 import { FIELD_ALIASES } from './fieldAliases.ts';
-import { parseCondition } from './parse.ts';
+import { readAlone } from './parse.ts';
 import { QUANTITY_WORDS } from './quantities.ts';
 import { expectedKeywords } from './reader.ts';
 import { readSelector } from './selectors.ts';
@@ -67,8 +67,8 @@ const ARTICLES = ['a', 'an', 'the', 'its'];
 export const comparesLeaderRole = (words: Words): boolean => /^(not )*leader !?= (leader|down)$/.test(phraseOf(words));
 
 export function readPhrase(typed: Words, context: PhraseContext): Trigger {
-  const plain = parseCondition(typed.map(({ text }) => text).join(' '), context.setup);
-  if (plain.ok && !comparesLeaderRole(typed)) return conditionTrigger(plain.condition, context.setup);
+  const plain = readAlone(typed.map(({ text }) => text).join(' '), context.setup, readCondition);
+  if (plain.ok && !comparesLeaderRole(typed)) return conditionTrigger(plain.value, context.setup);
   if (/^(bugs?|wrong( decision)?|mistake)$/.test(phraseOf(typed))) return { kind: 'wrong decision' };
   // In these conditions, a word such as `a` or `term` is a key or a value.
   if (/^(committed|value|answer) /.test(phraseOf(typed))) return conditionOf(typed, context);

@@ -141,7 +141,7 @@ describe('a typed condition', () => {
     ['comitIndex == 2', 1, FIELDS],
     ['majority crashes', 1, { code: 'random-breakpoint' }],
     ['value x=1 on minority', 14, { code: 'random-breakpoint' }],
-    ['any 2 followers.term == 2', 1, { code: 'random-breakpoint' }],
+    ['n1.term == any 2 followers.term', 12, { code: 'random-breakpoint' }],
     ['any server.term > any follower.term', 19, { code: 'random-breakpoint' }],
     ['line 4', 6, { code: 'no-statement' }],
     ['RequestVote soon', 13, { found: 'soon' }],

@@ -1,11 +1,12 @@
 // Parses the text of a breakpoint: phrases, joined by `and`, `or`, `not` and brackets. See "Breakpoints" in docs/reference/scenario.md.
 import { BREAKPOINT_LIMITS, type Trigger } from '../model/scenario/breakpoint.ts';
 import { serverIds } from '../model/scenario/processes.ts';
+import { readCondition } from './conditions.ts';
 import type { ScenarioError } from './errors.ts';
-import { parseCondition } from './parse.ts';
+import { readAlone } from './parse.ts';
 import { expectedKeywords, ParseError } from './reader.ts';
 import { comparesLeaderRole, type PhraseContext, readPhrase, type TriggerContext } from './triggerPhrases.ts';
-import { conditionTrigger, randomSelectorsIn } from './triggerSelectors.ts';
+import { conditionTrigger, listTriggerDraws } from './triggerSelectors.ts';
 import { endOf, errorAtWord, splitWords, type TypedWord, unexpectedWord } from './typedWords.ts';
 
 /** `text` is how the list of breakpoints writes it. */
@@ -23,14 +24,13 @@ export function parseTrigger(typed: string, context: TriggerContext): TriggerRes
     };
   const line = typed.replace(/\s/g, ' ');
   // A condition of the scenario language keeps its meaning, even if a key in it is called `and`.
-  const plain = parseCondition(line, setup);
+  const plain = readAlone(line, setup, readCondition);
   const words = splitWords(line);
   try {
     // A script simplifies `not no violation` to `violation`, which as a breakpoint would stop at every violation.
-    const isPlain =
-      plain.ok && !comparesLeaderRole(words) && (words[0]?.key !== 'not' || plain.condition.kind === 'not');
-    const trigger = isPlain ? conditionTrigger(plain.condition, setup) : readForEachServer(words, context);
-    const [random] = randomSelectorsIn(trigger);
+    const isPlain = plain.ok && !comparesLeaderRole(words) && (words[0]?.key !== 'not' || plain.value.kind === 'not');
+    const trigger = isPlain ? conditionTrigger(plain.value, setup) : readForEachServer(words, context);
+    const [random] = listTriggerDraws(trigger);
     if (random) {
       const word = words.findLast(({ key }) => key.startsWith(random.kind)) ?? endOf(words);
       throw errorAtWord(word, { code: 'random-breakpoint', found: random.kind });

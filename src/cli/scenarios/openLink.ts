@@ -13,6 +13,7 @@ import { DEFAULT_LINK_VIEW, decodeLink, type Link, linkSource } from '../../link
 import { LINKED_TEXTS } from '../../links/linkedTexts.ts';
 import { findLinkMismatch } from '../../links/linkMoment.ts';
 import { upgradeLink } from '../../links/linkTarget.ts';
+import { migrateLink } from '../../links/migration.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { decodeSheetLink } from '../../links/sheetLink.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
@@ -55,7 +56,7 @@ export function readLinkArgument(word: string): Link {
     const { title, detail } = goneStopTexts();
     process.stderr.write(`${title}. ${detail}\n`);
   }
-  return target.link;
+  return migrateLink(target.link);
 }
 
 /** Like `readLinkArgument`, but a question's link becomes the link to the moment that answers it. */

@@ -104,6 +104,8 @@ export function warningLines(outcome: HeadlessResult, triesAdvice: boolean): str
   const idle = outcome.commandsWithoutEffect.flatMap((origin) => {
     const line = findLine(origin);
     const needed = idleRepairs.find((repair) => repair.origin === origin)?.needed;
+    // A remark names the repair that works in the whole network.
+    if (needed && outcome.remarks.some((remarked) => remarked.line === line)) return [];
     const isByHand = typeof origin === 'number';
     return line === undefined ? [] : warningLine(line, noEffectText(refusals.get(origin) ?? null, needed, isByHand));
   });

@@ -16,7 +16,7 @@ export interface ClusterActor {
 
 /** Creates an actor. Actors with a different `purpose` get different random numbers. */
 export function createClusterActor(
-  { setup, servers, network, perform }: ProgramCluster,
+  { setup, servers, network, perform, oldLeader }: ProgramCluster,
   purpose: string,
 ): ClusterActor {
   const processes = processesOf(setup);
@@ -26,7 +26,9 @@ export function createClusterActor(
   const observe = (): ClusterView => {
     const up = ids.filter((id) => servers.get(toMaelstromId(id, ids.length))?.isUp());
     const leader = toScenarioId(network.leader() ?? '', ids.length);
-    return { servers: ids, clients, up, leader: up.includes(leader) ? leader : null, draw };
+    const old = oldLeader();
+    const leaders = { leader: up.includes(leader) ? leader : null, oldLeader: old && toScenarioId(old, ids.length) };
+    return { servers: ids, clients, up, ...leaders, draw };
   };
   return {
     draw,

@@ -1,7 +1,9 @@
 // Runs a user's program as a cluster: servers, network, clients, and the commands that act on them.
 
 import type { NodeId, Tick } from '../../model/base/ids.ts';
+import { majority } from '../../model/raft/quorum.ts';
 import type { Command, KvCall, LinkRule, SelectorList } from '../../model/scenario/command.ts';
+import { findCommandHit } from '../../model/scenario/faultCommands.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { createKvClients, type KvClients } from './clients.ts';
 import { type ClusterNetwork, createClusterNetwork } from './network.ts';
@@ -36,6 +38,8 @@ export interface ProgramCluster {
   readonly clients: KvClients;
   /** Carries out a command that names its processes by id. */
   readonly perform: (command: Command) => void;
+  /** Returns the Maelstrom id of the server that led when a command last hit the leader. */
+  readonly oldLeader: () => NodeId | null;
   /** Every command given to `perform`. Replayed as a script, these commands repeat the run. */
   readonly commands: readonly TimedCommand[];
   /** Stops the run with a problem. Only the first problem is kept. */
@@ -62,6 +66,7 @@ export function createProgramCluster(
   const clients = createKvClients(Math.max(1000, 5 * (latency[0] + latency[1])), servers, scheduler, trace, nextId);
   const commands: TimedCommand[] = [];
   let problem: ProgramRunProblem | null = null;
+  let oldLeader: NodeId | null = null;
 
   function fail(what: ProgramRunProblem): void {
     problem ??= what;
@@ -85,7 +90,20 @@ export function createProgramCluster(
 
   function perform(command: Command): void {
     commands.push({ at: Math.floor(scheduler.now()), command });
+    const leader = network.leader();
+    const hit = findCommandHit(command, setup);
+    if (leader === null || hit === null || !servers.get(leader)?.isUp()) return applyCommand(cluster, command);
+    const reachedBefore = countReached(leader);
     applyCommand(cluster, command);
+    const selected = 'nodes' in command ? idsInSelection(command.nodes ?? []) : [];
+    const isSelected = selected.some((id) => toMaelstromId(id, setup.servers) === leader);
+    const isCutOff = hit !== 'servers' && countReached(leader) < Math.min(reachedBefore, majority(ids.length));
+    if (isSelected || isCutOff) oldLeader = leader;
+  }
+
+  /** Counts the running servers that exchange messages with one, including itself. */
+  function countReached(server: NodeId): number {
+    return ids.filter((id) => id === server || (servers.get(id)?.isUp() && network.canExchange(server, id))).length;
   }
 
   const cluster = {
@@ -96,6 +114,7 @@ export function createProgramCluster(
     network,
     clients,
     perform,
+    oldLeader: () => oldLeader,
     commands,
     fail,
     problem: () => problem,

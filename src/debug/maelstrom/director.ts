@@ -1,13 +1,16 @@
 // Runs a scenario's script on a user's cluster. unsupportedFeatures.ts has already rejected unsupported lines.
 import { randomInRange } from '../../engine/base/rand.ts';
+import { CONDITION_MET, conditionUnmet } from '../../engine/world/conditionResult.ts';
+import { judgeCountedCheck } from '../../engine/world/countedChecks.ts';
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import { type Command, valueOfCall } from '../../model/scenario/command.ts';
+import { readCountedCheck } from '../../model/scenario/countedCheck.ts';
 import type { Condition, Statement } from '../../model/scenario/scenario.ts';
 import { createClusterActor } from './actor.ts';
 import type { ProgramCluster } from './cluster.ts';
 import { injectClusterFaults } from './nemesis.ts';
 import type { Coroutine } from './scheduler.ts';
-import { selectInCluster } from './selectors.ts';
+import { idSelector, selectInCluster } from './selectors.ts';
 import { runWorkload } from './workload.ts';
 
 /** How often an `await` line checks its condition. */
@@ -42,18 +45,24 @@ export function* runScriptOnCluster(cluster: ProgramCluster, script: readonly St
     else if (command.type === 'workload') {
       for (const client of command.clerks.flatMap((one) => selectInCluster(observe(), one)))
         replace(client, command.load, (load, isActive) => runWorkload(cluster, client, load, isActive));
-    } else if (command.type === 'call' && 'value' in command.call)
-      act({
-        ...command,
-        call: { ...command.call, value: valueOfCall(command.call, cluster.commands.length + 1) },
-      });
-    else act(command);
+    } else if (command.type === 'call' && 'value' in command.call) {
+      const call = { ...command.call, value: valueOfCall(command.call, cluster.commands.length + 1) };
+      for (const client of selectInCluster(observe(), command.clerk))
+        act({ ...command, clerk: idSelector(client), call });
+    } else act(command);
   }
 
   function holds(condition: Condition): boolean {
     const view = observe();
     const { leader } = view;
+    const counted = readCountedCheck(condition);
+    if (counted) {
+      const judge = (single: Condition) => (holds(single) ? CONDITION_MET : conditionUnmet({ code: 'no-answer-yet' }));
+      return judgeCountedCheck(counted, (selector) => selectInCluster(view, selector), judge).holds;
+    }
     switch (condition.kind) {
+      case 'new leader':
+        return leader !== null && leader !== view.oldLeader;
       case 'leader':
         return leader !== null && (condition.nodes?.some((one) => selectInCluster(view, one).includes(leader)) ?? true);
       case 'answered':

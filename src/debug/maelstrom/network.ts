@@ -2,6 +2,7 @@
 
 import { chance, rand, randomInRange } from '../../engine/base/rand.ts';
 import { linkId, type NodeId } from '../../model/base/ids.ts';
+import { TOTAL_LOSS } from '../../model/network/reach.ts';
 import type { LinkRule, ScriptMessageKind } from '../../model/scenario/command.ts';
 import { requestNameForReply } from '../importers/matchReplies.ts';
 import { recordedServerNumber } from '../importers/participants.ts';
@@ -34,6 +35,8 @@ export interface ClusterNetwork {
   readonly traffic: () => { readonly count: number; readonly latest: readonly MessageRoute[] };
   /** Returns the server that has sent AppendEntries with the highest term. */
   readonly leader: () => NodeId | null;
+  /** Whether messages can pass between two servers in both directions. */
+  readonly canExchange: (a: NodeId, b: NodeId) => boolean;
 }
 
 export interface NetworkSettings {
@@ -184,6 +187,7 @@ export function createClusterNetwork(
     },
     traffic: () => traffic,
     leader: () => leader.id,
+    canExchange: (a, b) => [ruleOf(a, b), ruleOf(b, a)].every(({ cut, loss }) => !cut && loss < TOTAL_LOSS),
   };
 }
 

@@ -1,8 +1,10 @@
 // Resolves a scenario's selectors in a user's cluster, using only what is visible from outside.
 
 import {
+  completeSides,
   type SelectableNode,
   type SelectorView,
+  selectEnds,
   selectIds,
   selectList,
   selectSides,
@@ -17,6 +19,8 @@ export interface ClusterView {
   readonly clients: readonly NodeId[];
   readonly up: readonly NodeId[];
   readonly leader: NodeId | null;
+  /** The server that led when a command last hit the leader. */
+  readonly oldLeader: NodeId | null;
   /** Returns a new random number on each call. */
   readonly draw: () => number;
 }
@@ -36,6 +40,8 @@ export function pickRandom<T>(all: readonly T[], count: number, draw: () => numb
 export const SUPPORTED_SELECTORS: readonly Selector['kind'][] = [
   'id',
   'leader',
+  'old leader',
+  'new leader',
   'followers',
   'servers',
   'clerks',
@@ -60,6 +66,8 @@ function viewOf(cluster: ClusterView, clients: readonly NodeId[]): SelectorView<
     unplugged: [],
     names: {},
     leaderAmong: (some) => some.find(leads) ?? null,
+    oldLeaderAmong: (some) => some.find(({ id }) => id === cluster.oldLeader) ?? null,
+    newLeaderAmong: (some) => some.find((server) => leads(server) && server.id !== cluster.oldLeader) ?? null,
     leads,
     membersOf: () => ({ voters: cluster.servers }),
     lastIndexOf: () => 0,
@@ -84,23 +92,20 @@ export function selectionsOfCommand(command: Command): CommandSelections {
   return commandSelections(command);
 }
 
-/** Resolves the two ends of a link or a request. `rest` means the servers that the command doesn't name otherwise. */
-function selectEnds(view: SelectorView<SelectableNode>, ends: readonly SelectorList[]): NodeId[][] {
-  const isRest = ({ kind }: Selector) => kind === 'rest';
-  const named = ends.map((end) =>
-    selectList(
-      view,
-      end.filter((one) => !isRest(one)),
-    ),
-  );
-  return named.map((ids, i) => [...ids, ...selectList(view, ends[i]?.filter(isRest) ?? [], named.flat())]);
-}
-
 /** Replaces a command's selectors with ids. Returns null if a selection matches no process. */
 export function resolveCommandSelectors(cluster: ClusterView, command: Command): Command | null {
   const { all, put } = selectionsOfCommand(command);
-  // Faults never hit clients, so `all` means the servers there.
+  // Faults never hit a client, or its links.
   const view = viewOf(cluster, command.type === 'call' ? cluster.clients : []);
-  const found = command.type === 'partition' ? selectSides(view, all) : selectEnds(view, all);
-  return found.some((ids) => ids.length === 0) ? null : put(found.map((ids) => ids.map(idSelector)));
+  const found = selectAll(view, command, all);
+  if (found.some((ids) => ids.length === 0)) return null;
+  return put((command.type === 'partition' ? completeSides(view, found) : found).map((ids) => ids.map(idSelector)));
+}
+
+function selectAll(view: SelectorView<SelectableNode>, { type }: Command, all: readonly SelectorList[]): NodeId[][] {
+  if (type === 'partition') return selectSides(view, all);
+  const [from, to] = all;
+  return from && to && type !== 'call'
+    ? selectEnds(view, from, to)
+    : all.map((selection) => selectList(view, selection));
 }

@@ -29,7 +29,14 @@ const COMMANDS: readonly Command['type'][] = [
   'duplicate',
   'delay',
 ];
-const CONDITIONS: readonly Condition['kind'][] = ['leader', 'answered', 'answer', 'no violation', 'linearizable'];
+const CONDITIONS: readonly Condition['kind'][] = [
+  'leader',
+  'new leader',
+  'answered',
+  'answer',
+  'no violation',
+  'linearizable',
+];
 const FAULTS = ['crash', 'restart', 'partition', 'heal', 'pause', 'cut'];
 
 export function findUnsupportedFeatures({

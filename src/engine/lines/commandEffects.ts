@@ -8,6 +8,7 @@ import { isInHistory, nextStatement } from '../../model/scenario/director.ts';
 import type { MessageHit } from '../../model/scenario/messageHit.ts';
 import type { Scenario, Statement } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
+import { statementsBelowEnd } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
 import { type Faults, lastingFaults, listFaults } from './faults.ts';
 import { watchMessageFates } from './messageFates.ts';
@@ -35,7 +36,7 @@ interface CommandEffects {
   onStep(events: readonly Event[], before: World, done: number, after: World): void;
   /** `world` is the latest one. */
   results(world: World): {
-    /** The commands that have run, and have had no effect in any round. */
+    /** The commands that have run, and have had no effect in any round, and all statements below an `end`. */
     readonly commandsWithoutEffect: CommandOrigin[];
     readonly refusals: ReadonlyMap<CommandOrigin, CommandRefusal>;
     readonly nextCommands: NextCommand[];
@@ -136,8 +137,11 @@ export function watchCommandEffects(scenario: Scenario): CommandEffects {
       const all = [...judged, ...judgeRepairs(unjudged, world)];
       // Scripts repair as a precaution, so a repair with nothing to repair isn't reported.
       const harmless = new Set(all.filter(({ needed }) => needed.length === 0).map(({ origin }) => origin));
+      const idle = [...hadEffect].flatMap(([origin, had]) => (had || harmless.has(origin) ? [] : origin));
+      const belowEnd = statementsBelowEnd(scenario.script);
+      for (const statement of belowEnd) refusals.set(statement, { code: 'below-end' });
       return {
-        commandsWithoutEffect: [...hadEffect].flatMap(([origin, had]) => (had || harmless.has(origin) ? [] : origin)),
+        commandsWithoutEffect: [...idle, ...belowEnd],
         refusals,
         nextCommands: [...hits].map(([step, { origin, hit }]) => ({
           step,

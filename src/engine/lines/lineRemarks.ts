@@ -1,12 +1,11 @@
 // Watches a trial, and applies `remarkRules.ts` to the lines that run.
 import type { Event } from '../../model/event.ts';
-import { nextStatement } from '../../model/scenario/director.ts';
 import type { LineRemark, Remark } from '../../model/scenario/lineRemark.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { type CommandOrigin, findOrigin } from './commandEffects.ts';
 import { createLineFinder } from './linesWithoutEffect.ts';
-import { judgeCommand, judgeLet, judgeRecovery } from './remarkRules.ts';
+import { judgeCommand } from './remarkRules.ts';
 
 interface RemarkWatcher {
   /** `done` is the number of user commands up to `after`. */
@@ -19,7 +18,7 @@ interface RemarkWatcher {
  * These say that a line did nothing useful. As with "no effect", that must hold in every round of a loop. They don't
  * apply below `by hand`, because the keys that restart or cut off the leader write such lines.
  */
-const IDLE_CODES: readonly Remark['code'][] = ['no-cut', 'still-down', 'still-disconnected'];
+const IDLE_CODES: readonly Remark['code'][] = ['no-cut', 'missed-repair'];
 
 export function watchLineRemarks(scenario: Scenario): RemarkWatcher {
   const remarks = new Map<CommandOrigin, Remark>();
@@ -35,18 +34,12 @@ export function watchLineRemarks(scenario: Scenario): RemarkWatcher {
 
   return {
     onStep(events, before, after, done) {
-      if (after.director.names !== before.director.names) {
-        const statement = nextStatement(before.director, scenario.script);
-        if (statement?.action.do === 'let' && statement.action.nodes)
-          add(statement, judgeLet(statement.action.name, statement.action.nodes, before, after.now));
-      }
       for (const event of events) {
         if (event.type !== 'CommandPerformed' && event.type !== 'CommandIgnored') continue;
         const origin = findOrigin(scenario, event.line, before, done - 1);
         if (origin === undefined) continue;
         const { command } = typeof origin !== 'number' && origin.action.do === 'command' ? origin.action : event;
-        if (event.type === 'CommandPerformed') add(origin, judgeCommand(command, event, before));
-        else if (command.type === 'recover') add(origin, judgeRecovery(command.nodes, before, event.at));
+        add(origin, judgeCommand(command, event, before, after));
       }
     },
     results() {

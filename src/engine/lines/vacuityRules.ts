@@ -1,4 +1,5 @@
 // The rules that call a passed check vacuous. A false alarm costs more than a miss, so each rule is narrow.
+
 import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
@@ -7,6 +8,7 @@ import { addsText } from '../../model/kv/opTraits.ts';
 import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import { leadersOf, reachesMajority } from '../../model/raft/group.ts';
 import type { CommandType, Selector, SelectorList, Workload } from '../../model/scenario/command.ts';
+import { isDraw } from '../../model/scenario/commandTargets.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
@@ -29,11 +31,13 @@ export interface Calls {
 export function judgePassedCheck(condition: Condition, world: World, calls: Calls): Vacuity | null {
   switch (condition.kind) {
     case 'answer':
-      return findEarlierAnswer(world, condition.clerk, calls);
+      return isDraw(condition.clerk) ? null : findEarlierAnswer(world, condition.clerk, calls);
     case 'settled':
       return findChangeNotBegun(world, calls);
     case 'leader':
       return condition.nodes ? null : findLeaderWithoutMajority(world);
+    case 'new leader':
+      return world.director.oldLeaders.length === 0 ? { code: 'no-old-leader' } : null;
     case 'not':
       return condition.condition.kind === 'leader' ? findRemainingLeader(world, condition.condition.nodes ?? []) : null;
     case 'linearizable':
@@ -110,7 +114,8 @@ function scriptFacts(script: World['script']): ScriptFacts {
   const actions = allActions(script);
   const selectors = new Map<string, Selector>();
   for (const check of actions.flatMap(actionConditions))
-    if (check.kind === 'field' && check.field === 'role') selectors.set(JSON.stringify(check.node), check.node);
+    if (check.kind === 'field' && check.field === 'role' && !isDraw(check.node))
+      selectors.set(JSON.stringify(check.node), check.node);
   const taken = new Set(actions.map((action) => action.do === 'let' && action.name));
   let freeName = 'old';
   for (let i = 2; taken.has(freeName); i++) freeName = `old${i}`;

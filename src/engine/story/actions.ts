@@ -144,7 +144,7 @@ function commandAction(event: EventOf<'CommandPerformed'>, step: Step): Action {
     ...(linkFacts.length > 0 && { linkFacts }),
     isOnLeader: target?.kind === 'server' && actingLeaders(step.before, target.group).includes(target),
     op,
-    isQueued: command.type === 'call' && !step.events.some(({ type }) => type === 'OperationCalled'),
+    isQueued: command.type === 'call' && !findCalledOp(step.events, event.nodes[0]),
     envelope: ('message' in command && firstMessageEvent(step.events)?.envelope) || null,
   };
 }
@@ -159,14 +159,20 @@ function affectedNodes(
 }
 
 /** Whether a selector needs its server's name. When the story is read, "the leader" may be another server. */
-const isLeader = (selector: Selector): boolean => (selector.kind === 'of' ? selector.of : selector).kind === 'leader';
+const isLeader = (selector: Selector): boolean =>
+  (selector.kind === 'of' ? selector.of : selector).kind.endsWith('leader');
+
+/** Returns the request that a client has begun in a step. */
+function findCalledOp(events: readonly Event[], client: NodeId | undefined): Op | undefined {
+  const calls = events.filter((event) => event.type === 'OperationCalled');
+  return calls.find(({ operation }) => operation.clerk === client)?.operation.op;
+}
 
 function requestedOp({ command, nodes: [id] }: EventOf<'CommandPerformed'>, { world, events }: Step): Op | null {
   if (command.type === 'start') return events.find((event) => event.type === 'EntryProposed')?.entry.op ?? null;
   if (command.type !== 'call') return null;
-  const called = events.find((event) => event.type === 'OperationCalled')?.operation.op;
   return (
-    called ??
+    findCalledOp(events, id) ??
     clerksOf(world)
       .find((clerk) => clerk.id === id)
       ?.queue.at(-1)?.op ??

@@ -6,10 +6,11 @@ import { canReach } from '../../model/network/reach.ts';
 import { haveLink, isCutBothWays, partitionSides, type Side } from '../../model/network/sides.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
 import { type CutCommand, hasRest } from '../../model/scenario/commandTargets.ts';
+import { knownNodes, withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import { clerksOf, isCut, linkRule, type Node, serversOf, type World } from '../../model/world.ts';
 import { directions } from '../world/links.ts';
 import { selectorScopeOf } from '../world/measure.ts';
-import { resolvePartitionSides, resolveSelection } from '../world/selectors.ts';
+import { resolveLinkEnds, resolveSelection, resolveWrittenSides } from '../world/selectors.ts';
 import type { Step } from './outcomes.ts';
 
 type Link = readonly [from: NodeId, to: NodeId];
@@ -17,7 +18,10 @@ type Link = readonly [from: NodeId, to: NodeId];
 const listIds = (nodes: readonly Node[]): NodeId[] => nodes.map(({ id }) => id);
 
 /** Returns all processes but the clients. A partition puts each of them on a side. */
-const listHosts = ({ nodes }: World): NodeId[] => listIds(nodes.filter(({ kind }) => kind !== 'clerk'));
+const listHosts = (world: World): NodeId[] => listIds(knownNodes(world).filter(({ kind }) => kind !== 'clerk'));
+
+/** The story leaves out hidden spares, so that adding a server doesn't change what it has told. */
+const listServers = (world: World): NodeId[] => listIds(serversOf({ nodes: knownNodes(world) }));
 
 const isWithin = (some: Side, all: Side): boolean => some.every((id) => all.includes(id));
 const isSameSide = (a: Side, b: Side): boolean => a.length === b.length && isWithin(a, b);
@@ -38,7 +42,7 @@ export function findLinkFacts(command: Command, nodes: readonly NodeId[], step: 
     case 'connect':
       return [...findStillCutOff(world, nodes), ...findTotalLoss(world, listLinks(world, nodes))];
     case 'heal':
-      return findTotalLoss(world, listLinks(world, listIds(world.nodes)));
+      return findTotalLoss(world, listLinks(world, listIds(knownNodes(world))));
     default:
       return [];
   }
@@ -46,7 +50,7 @@ export function findLinkFacts(command: Command, nodes: readonly NodeId[], step: 
 
 /** Returns the servers of the smaller side, and the clients that reach only them. Empty unless there are two sides. */
 export function findSmallerSide(world: World): NodeId[] {
-  const servers = listIds(serversOf(world));
+  const servers = listServers(world);
   const [smaller = [], ...others] = partitionSides(world, servers).toSorted((a, b) => a.length - b.length);
   if (others.length !== 1) return [];
   const clients = listIds(clerksOf(world)).filter((id) => isSameSide(reachedServers(world, id), smaller));
@@ -54,20 +58,22 @@ export function findSmallerSide(world: World): NodeId[] {
 }
 
 const reachedServers = (world: World, client: NodeId): NodeId[] =>
-  listIds(serversOf(world)).filter((id) => !isCutBothWays(world, client, id));
+  listServers(world).filter((id) => !isCutBothWays(world, client, id));
 
 const factAbout = (kind: 'stranded' | 'stillDisconnected' | 'stillLossy', nodes: readonly NodeId[]): LinkFact[] =>
   nodes.length > 0 ? [{ kind, nodes }] : [];
 
 /** Returns both directions of all links of `ids`. */
-function listLinks({ nodes }: World, ids: readonly NodeId[]): Link[] {
+function listLinks(world: World, ids: readonly NodeId[]): Link[] {
+  const nodes = knownNodes(world);
   const isListed = (a: Node, b: Node): boolean => haveLink(a, b) && (ids.includes(a.id) || ids.includes(b.id));
   return nodes.flatMap((from) => nodes.filter((to) => isListed(from, to)).map((to): Link => [from.id, to.id]));
 }
 
-function resolveEnds({ from, to }: CutCommand, { before }: Step): [NodeId[], NodeId[]] {
-  const scope = selectorScopeOf(before);
-  return [resolveSelection(scope, from), resolveSelection(scope, to)];
+function resolveEnds(command: CutCommand, { before }: Step): [Side, Side] {
+  const [from, to] = resolveLinkEnds(selectorScopeOf(before), command);
+  const listKnown = (ids: Side): Side => withoutHiddenSpares(before, ids, (id) => id);
+  return [listKnown(from), listKnown(to)];
 }
 
 /** Finds the real sides of a partition, unless they are the written ones. `findSmallerSide` tells two sides of servers. */
@@ -75,7 +81,7 @@ function findUnwrittenSides(written: readonly SelectorList[], { before, world }:
   const hosts = listHosts(world);
   const sides = partitionSides(world, hosts);
   const scope = selectorScopeOf(before);
-  const resolved = resolvePartitionSides(scope, written);
+  const resolved = resolveWrittenSides(scope, written);
   // A reader takes each side by itself, although a server that two sides name is only on one of them.
   const read = written.map((side, i) => resolveSelection(scope, side, resolved.toSpliced(i, 1).flat()));
   const readHosts = read.map((side) => side.filter((id) => hosts.includes(id))).filter((side) => side.length > 0);
@@ -85,7 +91,7 @@ function findUnwrittenSides(written: readonly SelectorList[], { before, world }:
     readHosts.length === sides.length &&
     sides.every((side) => readHosts.some((other) => isSameSide(side, other)));
   if (isAsWritten) return [];
-  const areServers = hosts.length === serversOf(world).length;
+  const areServers = hosts.length === listServers(world).length;
   const stranded = listIds(clerksOf(world)).filter(
     (id) => reachedServers(world, id).length === 0 && reachedServers(before, id).length > 0,
   );
@@ -95,7 +101,7 @@ function findUnwrittenSides(written: readonly SelectorList[], { before, world }:
 
 /** Finds the sides after a cut that has split the servers, unless it names all servers of both new sides. */
 function findNewSides(command: CutCommand, step: Step): LinkFact[] {
-  const servers = listIds(serversOf(step.world));
+  const servers = listServers(step.world);
   const earlier = partitionSides(step.before, servers);
   const sides = partitionSides(step.world, servers);
   const [first, second, third] = sides.filter((side) => !earlier.some((other) => isSameSide(side, other)));
@@ -129,7 +135,7 @@ function bundleLinks(links: readonly Link[]): LinkSet[] {
  * side isn't cut off, whatever has happened to others.
  */
 function findStillCutOff(world: World, nodes: readonly NodeId[]): LinkFact[] {
-  const connected = listIds(serversOf(world)).filter((id) => !world.unplugged.includes(id));
+  const connected = listServers(world).filter((id) => !world.unplugged.includes(id));
   const countOwn = (side: Side): number => side.filter((id) => nodes.includes(id)).length;
   const [peers] = partitionSides(world, connected).toSorted((a, b) => b.length - a.length || countOwn(a) - countOwn(b));
   const cutOff = nodes.filter((id) => peers?.every((peer) => peer !== id && isCutBothWays(world, id, peer)));

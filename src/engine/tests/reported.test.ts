@@ -1,5 +1,8 @@
 // Scenarios after reports about real Raft systems. What they expect is what the page and the documentation say.
+
 import { expect, it } from 'vitest';
+import { builtInScenario } from '../../content/builtInScenario.ts';
+import { runTrial } from '../trials/trial.ts';
 import { scenarioFailures } from './scenarioFailures.fixture.ts';
 
 it.each([
@@ -157,3 +160,14 @@ it.each(['', 'disk 5', 'disk 0..1', 'apply 40', 'network labrpc'])(
     expect(scenarioFailures(script)).toEqual([]);
   },
 );
+
+it('leave-joint-early under etcd’s rules keeps its steps with a slow disk, because stored links depend on them', () => {
+  const script = `raft 1
+    profile etcd
+    bug leave-joint-early
+    nodes 3  spares 2  disk 5
+    await applied 1 on 3
+    replace n2, n3 by n4, n5
+    await voters = n1, n4, n5`;
+  expect(runTrial(builtInScenario(script), { until: null }).world.step).toBe(296);
+});

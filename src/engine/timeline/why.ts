@@ -4,6 +4,7 @@ import type { EventRef } from '../../model/base/ids.ts';
 import type { Event } from '../../model/event.ts';
 import { eventProcess } from '../../model/eventTraits.ts';
 import { isKvWrite } from '../../model/kv/opTraits.ts';
+import { withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import { serversOf } from '../../model/world.ts';
 import type { Cause, Explanation, WhySubject } from '../../wire/why.ts';
 import { type CauseGraph, causesOf } from './causes.ts';
@@ -36,12 +37,9 @@ function explanationOf(past: Past, event: Event, graph: CauseGraph): Explanation
   const causes = [...graph]
     .sort(([a], [b]) => compareEvents(a, b))
     .map(([one, after]): Cause => ({ event: one, after: after.map(refOf), ...votersAt(past, one) }));
-  const { nodes, processes } = past.positionAt(event.step).world;
-  return {
-    event,
-    causes,
-    processes: processes.map((process, i) => ({ ...process, health: nodes[i]?.health ?? 'up' })),
-  };
+  const { world } = past.positionAt(event.step);
+  const processes = world.processes.map((process, i) => ({ ...process, health: world.nodes[i]?.health ?? 'up' }));
+  return { event, causes, processes: withoutHiddenSpares(world, processes, ({ id }) => id) };
 }
 
 const refOf = ({ step, n }: EventRef): EventRef => ({ step, n });

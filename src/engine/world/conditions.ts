@@ -8,9 +8,12 @@ import { addsText, isConditional, setsKey } from '../../model/kv/opTraits.ts';
 import { unappliedChange } from '../../model/raft/applier.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
+import { findLogDifference } from '../../model/raft/logDifference.ts';
 import { allMembers } from '../../model/raft/members.ts';
 import { knownLeader } from '../../model/raft/raft.ts';
-import type { MemberList, SelectorList } from '../../model/scenario/command.ts';
+import type { MemberList, Selector, SelectorList } from '../../model/scenario/command.ts';
+import { isDraw } from '../../model/scenario/commandTargets.ts';
+import { readCountedCheck } from '../../model/scenario/countedCheck.ts';
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import { groupIds, memberIds } from '../../model/scenario/processes.ts';
 import type { Condition, ServerListField } from '../../model/scenario/scenario.ts';
@@ -26,6 +29,7 @@ import { disagreement, judgeAmounts } from './amountConditions.ts';
 import { findOpenRequest, judgeAnswer, NO_ANSWER } from './answers.ts';
 import { findWrongAppend } from './appends.ts';
 import { CONDITION_MET, type ConditionResult, conditionUnmet, judgeEach } from './conditionResult.ts';
+import { judgeCountedCheck } from './countedChecks.ts';
 import { findHarm } from './harms.ts';
 import { evaluateJobCondition } from './jobConditions.ts';
 import { executedWrites, storedData } from './keyHistories.ts';
@@ -38,6 +42,11 @@ const NO_SERVER = conditionUnmet({ code: 'no-such-server-now' });
 
 export function evaluateCondition(world: World, condition: Condition): ConditionResult {
   const scope = selectorScopeOf(world);
+  const counted = readCountedCheck(condition);
+  if (counted) {
+    const select = (selector: Selector): NodeId[] => countedProcesses(world, scope, selector);
+    return judgeCountedCheck(counted, select, (single) => evaluateCondition(world, single));
+  }
   switch (condition.kind) {
     case 'leader': {
       const ids = condition.nodes && resolveSelection(scope, condition.nodes);
@@ -45,6 +54,12 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     }
     case 'leader !=':
       return judgeOtherLeaders(world, resolveSelection(scope, condition.nodes));
+    case 'new leader':
+      return judgeNewLeader(world, scope);
+    case 'logs agree': {
+      const difference = findLogDifference(world);
+      return difference ? conditionUnmet({ code: 'logs-differ', ...difference }) : CONDITION_MET;
+    }
     case 'not':
       return judgeOpposite(world, scope, condition.condition);
     case 'no leader': {
@@ -139,7 +154,8 @@ export function evaluateCondition(world: World, condition: Condition): Condition
 /** Judges `not condition`. An answer that only seems stale, because a later request is still open, is named as such. */
 function judgeOpposite(world: World, scope: SelectorScope, condition: Condition): ConditionResult {
   if (!evaluateCondition(world, condition).holds) return CONDITION_MET;
-  const clients = condition.kind === 'answer' ? resolveSelector(scope, condition.clerk) : [];
+  const clients =
+    condition.kind === 'answer' && !isDraw(condition.clerk) ? resolveSelector(scope, condition.clerk) : [];
   const open = clients.map((client) => findOpenRequest(world, client)).find(Boolean);
   return conditionUnmet(open ?? { code: 'is-true', condition: printCondition(condition) });
 }
@@ -173,6 +189,22 @@ function judgeOtherLeaders(world: World, ids: readonly NodeId[]): ConditionResul
     if (leader === null) return conditionUnmet({ code: 'no-leader', group });
     return ids.includes(leader.id) ? conditionUnmet({ code: 'other-leader', node: leader.id, group }) : CONDITION_MET;
   });
+}
+
+/** Checks that a leader has followed the old one. Without an old one, any leaders will do. */
+function judgeNewLeader(world: World, scope: SelectorScope): ConditionResult {
+  const [old] = scope.oldLeaders;
+  if (!old) return judgeLeaders(world, null);
+  if (resolveSelector(scope, { kind: 'new leader' }).length > 0) return CONDITION_MET;
+  const leader = runningLeader(world, old.group);
+  const group = world.setup.shards > 0 ? old.group : null;
+  return conditionUnmet(leader ? { code: 'other-leader', node: leader.id, group } : { code: 'no-leader', group });
+}
+
+/** Returns the processes that a check counts. Spares and removed servers count only if no member is selected. */
+function countedProcesses(world: World, scope: SelectorScope, selector: Selector): NodeId[] {
+  const servers = selectedServers(world, selector);
+  return servers.length > 0 ? servers.map(({ id }) => id) : resolveSelector(scope, selector);
 }
 
 function groupsOf({ processes }: World, ids: readonly NodeId[] | null): GroupId[] {

@@ -46,6 +46,7 @@ export function createDirector(script: readonly Statement[]): Director {
     caption: null,
     captionStep: 0,
     names: {},
+    oldLeaders: [],
     agreeing: null,
     standing: [],
     failures: [],
@@ -122,7 +123,7 @@ function proceed(draft: WorldDraft, at: Tick): void {
 /** Short runs spend much of their time here, and a literal is several times faster than a spread. */
 function moved(director: Director, script: readonly Statement[], at: Tick): Director {
   const { frames, wakeAt, due } = scheduleNext(nextFrames(director.frames), at, script, at);
-  const { caption, captionStep, names, standing, failures, ended, handStep, stop } = director;
+  const { caption, captionStep, names, oldLeaders, standing, failures, ended, handStep, stop } = director;
   return {
     frames,
     wakeAt,
@@ -132,6 +133,7 @@ function moved(director: Director, script: readonly Statement[], at: Tick): Dire
     caption,
     captionStep,
     names,
+    oldLeaders,
     agreeing: null,
     standing,
     failures,
@@ -264,7 +266,7 @@ function check(draft: WorldDraft, line: number, condition: Condition): void {
   const verdict = evaluateCondition(draft.world, condition);
   if (verdict.holds) recordCause(draft, { type: 'ExpectationHeld', line, text: printCondition(condition) });
   else {
-    if (condition.kind === 'leader') blameElection(draft);
+    if (condition.kind === 'leader' || condition.kind === 'new leader') blameElection(draft);
     fail(draft, line, { code: 'expect', ...describeFailedCheck(draft.world, condition, verdict.mismatch) });
   }
 }

@@ -18,8 +18,18 @@ export function describeFailedCheck<Mismatch extends ConditionMismatch | null>(
   mismatch: Mismatch,
 ): FailedCheck<Mismatch> {
   const mistake =
-    mismatch && (findSnapshotsOff(world, condition, mismatch) ?? findEmptyGroup(world, condition, mismatch));
+    mismatch &&
+    (findSnapshotsOff(world, condition, mismatch) ??
+      findEmptyGroup(world, condition, mismatch) ??
+      findFixedTimeout(world, mismatch));
   return { condition: printCondition(condition), mismatch, ...(mistake && { mistake }) };
+}
+
+/** No leader has been found, although several elections have begun, and all servers wait equally long. */
+function findFixedTimeout({ setup, counters }: World, mismatch: ConditionMismatch): SetupMistake | null {
+  const [least, most] = setup.election;
+  const isStuck = mismatch.code === 'no-leader' && least === most && counters.elections > 2 * setup.servers;
+  return isStuck ? { code: 'fixed-timeout', timeout: least } : null;
 }
 
 /** A snapshot could have made the check pass, and none is taken, by the setup or by a command. */

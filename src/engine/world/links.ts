@@ -6,8 +6,9 @@ import { linkId } from '../../model/base/ids.ts';
 import type { PartitionCaveat } from '../../model/network/linkFacts.ts';
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import type { Command, LinkRule, SelectorList } from '../../model/scenario/command.ts';
+import { withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import type { WorldDraft } from './draft.ts';
-import { resolvePartitionSides, resolveSelection, type SelectorScope } from './selectors.ts';
+import { resolveLinkEnds, resolvePartitionSides, resolveSelection, type SelectorScope } from './selectors.ts';
 
 /** The result of a command: the processes that it affected, or the reason why it was ignored. */
 export type CommandOutcome = { readonly nodes: readonly NodeId[] } | { readonly ignored: CommandRefusal };
@@ -70,13 +71,16 @@ function setCut(
   command: Extract<Command, { type: 'cut' | 'mend' }>,
   scope: SelectorScope,
 ): CommandOutcome {
-  const from = resolveSelection(scope, command.from);
-  const to = resolveSelection(scope, command.to);
+  const [from, to] = resolveLinkEnds(scope, command);
   const pairs = directions(from, to, command.both);
   if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, (rule) => withCut(rule, command.type === 'cut'));
-  return { nodes: [...new Set([...from, ...to])] };
+  return { nodes: listKnown(scope, [...from, ...to]) };
 }
+
+/** Returns each id once, and none of a hidden spare, so that adding a server doesn't change earlier events. */
+const listKnown = (scope: SelectorScope, ids: readonly NodeId[]): readonly NodeId[] =>
+  withoutHiddenSpares(scope, [...new Set(ids)], (id) => id);
 
 /** A literal, not a spread, so that all rules have one shape in V8. Every message reads a rule. */
 const withCut = ({ latency, loss, duplicate }: LinkRule, cut: boolean): CopyOf<LinkRule> => ({
@@ -109,16 +113,15 @@ function changeLinkSettings(
     draft.world.links = Object.fromEntries(Object.entries(draft.world.links).map(([id, rule]) => [id, edit(rule)]));
     return { nodes: [] };
   }
-  const from = resolveSelection(scope, command.from);
-  const to = resolveSelection(scope, command.to);
+  const [from, to] = resolveLinkEnds(scope, command);
   const pairs = directions(from, to, command.both);
   if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, edit);
-  return { nodes: [...new Set([...from, ...to])] };
+  return { nodes: listKnown(scope, [...from, ...to]) };
 }
 
-/** Cuts all links between sides and mends those within a side. An unlisted server is isolated; an unlisted clerk reaches everyone. */
-export function applyPartition(
+/** Cuts all links between sides and mends those within a side. A clerk on no side reaches everyone. */
+function applyPartition(
   draft: WorldDraft,
   sides: readonly (readonly NodeId[])[],
   scope: SelectorScope,
@@ -131,23 +134,22 @@ export function applyPartition(
       const [sideA, sideB] = [sideOf(a.id), sideOf(b.id)];
       const free = (a.kind === 'clerk' && sideA < 0) || (b.kind === 'clerk' && sideB < 0);
       const rule = draft.world.links[linkId(a.id, b.id)] ?? draft.world.link;
-      const cut = !free && (sideA !== sideB || sideA < 0);
+      const cut = !free && sideA !== sideB;
       if (rule.cut !== cut) links[linkId(a.id, b.id)] = withCut(rule, cut);
     }
   }
   draft.world.links = links;
-  return { nodes: sides.flat() };
+  return { nodes: listKnown(scope, sides.flat()) };
 }
 
 /** Returns null if a partition makes just the sides that it lists, and several of them. */
 export function findPartitionCaveat(scope: SelectorScope, written: readonly SelectorList[]): PartitionCaveat | null {
-  const sides = resolvePartitionSides(scope, written);
-  const placed = sides.flat();
-  const nodes = scope.nodes.filter(({ id, kind }) => kind !== 'clerk' && !placed.includes(id)).map(({ id }) => id);
-  if (sides.filter((side) => side.length > 0).length + nodes.length < 2) return { kind: 'no-cut' };
-  if (nodes.length > 0) return { kind: 'no-side', nodes };
+  const sides = resolvePartitionSides(scope, written).map((side) => listKnown(scope, side));
+  if (sides.filter((side) => side.length > 0).length < 2) return { kind: 'no-cut' };
+  const nodes = sides[written.length];
+  if (nodes) return { kind: 'no-side', nodes };
   const namedTwice = written.flatMap((side, i) => {
-    const names = side.filter(({ kind }) => kind === 'id' || kind === 'name' || kind === 'leader');
+    const names = side.filter(({ kind }) => kind === 'id' || kind === 'name' || kind.endsWith('leader'));
     return resolveSelection(scope, names).filter((id) => !sides[i]?.includes(id));
   });
   return namedTwice.length > 0 ? { kind: 'two-sides', nodes: namedTwice } : null;

@@ -12,7 +12,7 @@ import type { Amount, ComparisonOperator, Quantity, ServerField } from '../../mo
 import { type Node, nodeOf, type ServerNode, serversOf, totalsOf, type World } from '../../model/world.ts';
 import { verbatim } from '../../translations/translate.ts';
 import { entryAt, lastIndex } from '../raft/log.ts';
-import { resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
+import { resolveLinkEnd, resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
 import { evaluateShardQuantity } from './shards.ts';
 
 type JobQuantity = Extract<Quantity, { kind: 'attempts' | 'completed' | 'parallel' | 'running' | 'tasks' | 'exits' }>;
@@ -34,6 +34,7 @@ export function selectorScopeOf(world: World, place = `condition@${world.now}`):
     place,
     unplugged: world.unplugged,
     names: world.director.names,
+    oldLeaders: world.director.oldLeaders,
   };
 }
 
@@ -88,7 +89,7 @@ function measureOne(world: World, quantity: Quantity): number | null {
     case 'in-flight': {
       const { end } = quantity;
       if (end === null) return world.bus.length;
-      const ids = resolveSelection(selectorScopeOf(world), end.nodes);
+      const ids = resolveLinkEnd(selectorScopeOf(world), end.nodes);
       return world.bus.filter(({ from, to }) => ids.includes(end.word === 'of' ? from : to)).length;
     }
     case 'copies':
@@ -117,7 +118,7 @@ function measureOne(world: World, quantity: Quantity): number | null {
       );
     case 'sent':
     case 'received':
-      return resolveSelection(selectorScopeOf(world), quantity.nodes).reduce(
+      return resolveLinkEnd(selectorScopeOf(world), quantity.nodes).reduce(
         (sum, id) => sum + trafficOf(world, id, quantity),
         0,
       );

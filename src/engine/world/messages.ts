@@ -12,7 +12,7 @@ import { deliverEnvelope } from './deliver.ts';
 import { postEnvelope, type WorldDraft } from './draft.ts';
 import { failCall } from './labrpcCalls.ts';
 import type { CommandOutcome } from './links.ts';
-import { resolveSelection, type SelectorScope } from './selectors.ts';
+import { resolveLinkEnd, type SelectorScope } from './selectors.ts';
 
 /** Applies a command to a message in flight, or saves the command for the next matching message. */
 export function performMessageCommand(
@@ -27,8 +27,8 @@ export function performMessageCommand(
     act(draft, command, envelope);
     return { nodes: [envelope.from, envelope.to] };
   }
-  const from = resolveSelection(scope, message.from);
-  const to = resolveSelection(scope, message.to, from);
+  const from = resolveLinkEnd(scope, message.from);
+  const to = resolveLinkEnd(scope, message.to, from);
   if (from.length === 0 || to.length === 0) return { ignored: { code: 'nobody' } };
   const awaited: AwaitedMessage = { command, kind: message.next, from, to, cause: lastEventRef(draft) };
   const envelope = firstOf(draft, (e) => isAwaited(draft, awaited, e));

@@ -45,6 +45,7 @@ import { applyDiskCommand } from '../sim/disk.ts';
 import { beginDraft, closeDraft, postEnvelope, type Transition, type WorldDraft } from './draft.ts';
 import { failCallsIfStopped, failCallsToCrashed, failUnanswerableCalls, releaseCallFailures } from './labrpcCalls.ts';
 import { changeMembership, performTransfer } from './leaderCommands.ts';
+import { noteOldLeaders } from './leaderHits.ts';
 import { type CommandOutcome, findPartitionCaveat, performLinkCommand } from './links.ts';
 import { applyPendingMessageCommands, performMessageCommand } from './messages.ts';
 import { performForcedRecovery } from './recover.ts';
@@ -79,7 +80,18 @@ export function performInDraft(draft: WorldDraft, command: Command, line: number
     place: `${draft.now}.${draft.before.after}`,
     unplugged: draft.world.unplugged,
     names: draft.world.director.names,
+    oldLeaders: draft.world.director.oldLeaders,
   };
+  const senders = command.type === 'call' && command.clerk.kind !== 'id' ? resolveSelector(scope, command.clerk) : [];
+  if (command.type === 'call' && senders.length > 1) {
+    // Each client's request is a command of its own, with its own event.
+    const { cause } = draft;
+    for (const id of senders) {
+      draft.cause = cause;
+      performInDraft(draft, { ...command, clerk: { kind: 'id', id } }, line);
+    }
+    return;
+  }
   // Record the command's event first, since it causes the other events. Its `nodes` are filled in afterwards.
   const nodes: NodeId[] = [];
   const at = draft.events.length;
@@ -95,7 +107,10 @@ export function performInDraft(draft: WorldDraft, command: Command, line: number
       refusal: uncountedLeader(command, scope) ?? outcome.ignored,
       line,
     });
-  } else nodes.push(...outcome.nodes);
+  } else {
+    nodes.push(...outcome.nodes);
+    noteOldLeaders(draft, command, nodes);
+  }
   if (draft.world.labrpc && BREAKS_CALLS.includes(command.type)) failUnanswerableCalls(draft);
 }
 

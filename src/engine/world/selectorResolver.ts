@@ -1,9 +1,10 @@
 // Resolves selectors such as `leader` or `any 2 servers` to process ids, for the simulation and for a user's cluster.
 
 import type { NodeId } from '../../model/base/ids.ts';
-import { allVoters, type Configuration } from '../../model/raft/members.ts';
+import { allVoters, type Configuration, memberKindOf } from '../../model/raft/members.ts';
 import { majority } from '../../model/raft/quorum.ts';
 import type { MemberList, Selector, SelectorList } from '../../model/scenario/command.ts';
+import { baseSelector, isShare } from '../../model/scenario/commandTargets.ts';
 import type { Node, ServerNode } from '../../model/world.ts';
 
 export interface SelectableNode {
@@ -22,17 +23,45 @@ export interface SelectorView<Server extends SelectableNode> {
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
   /** Returns the server that `leader` means. Several servers may think that they lead. */
   readonly leaderAmong: (servers: readonly Server[]) => Server | null;
+  /** These two return the servers that `old leader` and `new leader` mean. */
+  readonly oldLeaderAmong: (servers: readonly Server[]) => Server | null;
+  readonly newLeaderAmong: (servers: readonly Server[]) => Server | null;
   readonly leads: (server: Server) => boolean;
   /** Returns the configuration of the server's group. */
   readonly membersOf: (server: Server) => Configuration;
   readonly lastIndexOf: (server: Server) => number;
   /** Picks `count` ids at random. `salt` tells different draws at the same moment apart. */
   readonly drawSome: (ids: readonly NodeId[], count: number, salt: string) => NodeId[];
+  /** Whether `all` includes the clients, as it does at the end of a link. */
+  readonly isLinkEnd?: true;
 }
 
 /** Returns a configuration's voters, learners or witnesses. During joint consensus, voters include the old voters. */
 export function membersInList(members: Configuration, list: MemberList): readonly NodeId[] {
   return list === 'voters' ? allVoters(members) : (members[list] ?? []);
+}
+
+const idOrNone = (node: SelectableNode | null): NodeId[] => (node ? [node.id] : []);
+
+function narrowToGroup<S extends SelectableNode>(view: SelectorView<S>, group: ServerNode['group']): SelectorView<S> {
+  const nodes = view.servers.filter((server) => server.group === group);
+  return { ...view, nodes, servers: nodes };
+}
+
+/** Draws the voters that `own` still lacks to be a majority or a minority. It leaves out the ids in `taken`. */
+function fillShare<S extends SelectableNode>(
+  view: SelectorView<S>,
+  share: Selector,
+  own: readonly NodeId[],
+  taken: readonly NodeId[],
+): NodeId[] {
+  if (share.kind === 'of') return fillShare(narrowToGroup(view, share.group), share.of, own, taken);
+  const voters = view.servers.filter((server) => view.membersOf(server).voters.includes(server.id)).map(({ id }) => id);
+  const quorum = majority(voters.length);
+  const size = share.kind === 'majority' ? quorum : voters.length - quorum;
+  const lacking = size - voters.filter((id) => own.includes(id)).length;
+  const free = voters.filter((id) => !own.includes(id) && !taken.includes(id));
+  return view.drawSome(free, Math.max(0, lacking), share.kind);
 }
 
 /** Returns the ids that a selector matches. `rest` and `any` leave out the ids in `taken`. */
@@ -49,10 +78,12 @@ export function selectIds<S extends SelectableNode>(
   switch (selector.kind) {
     case 'id':
       return view.nodes.some((n) => n.id === selector.id) ? [selector.id] : [];
-    case 'leader': {
-      const leader = view.leaderAmong(servers);
-      return leader ? [leader.id] : [];
-    }
+    case 'leader':
+      return idOrNone(view.leaderAmong(servers));
+    case 'old leader':
+      return idOrNone(view.oldLeaderAmong(servers));
+    case 'new leader':
+      return idOrNone(view.newLeaderAmong(servers));
     case 'leaders':
       return ids(servers.filter((s) => s.health !== 'down' && view.leads(s)));
     case 'followers':
@@ -73,7 +104,7 @@ export function selectIds<S extends SelectableNode>(
     case 'store':
       return ids(view.nodes.filter((n) => n.kind === selector.kind));
     case 'all':
-      return ids(view.nodes);
+      return ids(view.nodes.filter((n) => n.kind !== 'clerk' || view.isLinkEnd));
     case 'up':
       return ids(hosts.filter((s) => s.health === 'up' && isKnown(s)));
     case 'down':
@@ -87,17 +118,12 @@ export function selectIds<S extends SelectableNode>(
       return Array.isArray(kept) ? kept.filter((id) => view.nodes.some((n) => n.id === id)) : [];
     }
     case 'majority':
-    case 'minority': {
-      const voters = servers.filter((s) => view.membersOf(s).voters.includes(s.id));
-      const quorum = majority(voters.length);
-      return view.drawSome(ids(voters), selector.kind === 'majority' ? quorum : voters.length - quorum, selector.kind);
-    }
+    case 'minority':
+      return fillShare(view, selector, [], []);
     case 'rest':
       return ids(view.nodes.filter((n) => n.kind !== 'clerk')).filter((id) => !taken.includes(id));
-    case 'of': {
-      const nodes = servers.filter((s) => s.group === selector.group);
-      return selectIds({ ...view, nodes, servers: nodes }, selector.of, taken);
-    }
+    case 'of':
+      return selectIds(narrowToGroup(view, selector.group), selector.of, taken);
     case 'with':
     case 'without': {
       const index = typeof selector.index === 'number' ? selector.index : view.names[selector.index];
@@ -114,35 +140,96 @@ export function selectIds<S extends SelectableNode>(
   }
 }
 
-/** Returns the ids that several selectors match, in order and without duplicates. */
+const isRest = (selector: Selector): boolean => baseSelector(selector).kind === 'rest';
+
+/** Whether a selector depends on what the others of its command have placed, wherever they stand. */
+const comesLast = (selector: Selector): boolean => isShare(selector) || isRest(selector);
+
+/** Returns the ids that several selectors match, without duplicates. `own` are those that their side already has. */
 export function selectList<S extends SelectableNode>(
   view: SelectorView<S>,
   selection: SelectorList,
   taken: readonly NodeId[] = [],
+  own: readonly NodeId[] = [],
 ): NodeId[] {
   const found: NodeId[] = [];
-  for (const selector of selection) {
-    for (const id of selectIds(view, selector, [...taken, ...found])) if (!found.includes(id)) found.push(id);
-  }
+  const addNew = (ids: readonly NodeId[]) => found.push(...ids.filter((id) => !found.includes(id)));
+  for (const selector of selection) if (!isShare(selector)) addNew(selectIds(view, selector, [...taken, ...found]));
+  const placed = [...own, ...found];
+  for (const share of selection.filter(isShare)) addNew(fillShare(view, share, placed, [...taken, ...found]));
   return found;
 }
 
-/** Resolves the sides of a partition: explicit selectors first, then `any` and `followers`, then `rest`. */
+/** Resolves both ends of a set of links. `majority`, `minority` and `rest` leave out the other end. */
+export function selectEnds<S extends SelectableNode>(
+  cluster: SelectorView<S>,
+  from: SelectorList,
+  to: SelectorList,
+): [from: NodeId[], to: NodeId[]] {
+  const view: SelectorView<S> = { ...cluster, isLinkEnd: true };
+  const selectFirst = (end: SelectorList): NodeId[] =>
+    selectList(
+      view,
+      end.filter((selector) => !comesLast(selector)),
+    );
+  const senders = selectFirst(from);
+  const receivers = selectFirst(to);
+  senders.push(...selectList(view, from.filter(isShare), receivers, senders));
+  receivers.push(...selectList(view, to.filter(isShare), senders, receivers));
+  const placed = [...senders, ...receivers];
+  return [
+    [...senders, ...selectList(view, from.filter(isRest), placed)],
+    [...receivers, ...selectList(view, to.filter(isRest), placed)],
+  ];
+}
+
+/** The order in which a partition's selectors take their servers. */
+const ROUND = { named: 0, drawn: 1, share: 2, followers: 3, rest: 4 } as const;
+
+function findRound(selector: Selector, hasShare: boolean): number {
+  if (isShare(selector)) return ROUND.share;
+  if (selector.kind === 'with' || selector.kind === 'without') return findRound(selector.of, hasShare);
+  // `followers` would leave nobody for a majority on another side.
+  if (selector.kind === 'followers') return hasShare ? ROUND.followers : ROUND.drawn;
+  if (selector.kind === 'any') return ROUND.drawn;
+  return selector.kind === 'rest' ? ROUND.rest : ROUND.named;
+}
+
+/** Resolves the written sides of a partition. A process that several sides select is on the first that takes it. */
 export function selectSides<S extends SelectableNode>(
   view: SelectorView<S>,
   sides: readonly SelectorList[],
 ): NodeId[][] {
   const result: NodeId[][] = sides.map(() => []);
-  const order = (s: Selector): number => {
-    if (s.kind === 'with' || s.kind === 'without') return order(s.of);
-    return s.kind === 'rest' ? 2 : s.kind === 'any' || s.kind === 'followers' ? 1 : 0;
-  };
-  for (const round of [0, 1, 2]) {
-    sides.forEach((side, i) => {
+  const hasShare = sides.some((side) => side.some(isShare));
+  for (const round of Object.values(ROUND)) {
+    result.forEach((own, i) => {
+      const due = sides[i]?.filter((selector) => findRound(selector, hasShare) === round) ?? [];
+      if (due.length === 0) return;
       const taken = result.flat();
-      const now = side.filter((s) => order(s) === round);
-      for (const id of selectList(view, now, taken)) if (!result.flat().includes(id)) result[i]?.push(id);
+      own.push(...selectList(view, due, taken, own).filter((id) => !taken.includes(id)));
     });
   }
   return result;
+}
+
+/**
+ * Gives every process but the clients a side. Those on none form one more. If several sides are written, and only
+ * crashed processes and spares are left, they join the last side with a server, because `followers` has missed them.
+ * Hidden spares never form a side by themselves.
+ */
+export function completeSides<S extends SelectableNode>(view: SelectorView<S>, sides: readonly NodeId[][]): NodeId[][] {
+  const placed = sides.flat();
+  const left = view.nodes.filter(({ id, kind }) => kind !== 'clerk' && !placed.includes(id));
+  if (left.length === 0) return [...sides];
+  const needsSide = ({ id, kind, health }: SelectableNode): boolean => {
+    const server = view.servers.find((known) => known.id === id);
+    if (kind === 'server' && !server) return false;
+    const isSpare = server !== undefined && memberKindOf(view.membersOf(server), id) === 'none';
+    return sides.length < 2 || (health !== 'down' && !isSpare);
+  };
+  const ids = left.map(({ id }) => id);
+  const last = sides.findLastIndex((side) => view.nodes.some(({ id, kind }) => kind !== 'clerk' && side.includes(id)));
+  if (last < 0 || left.some(needsSide)) return [...sides, ids];
+  return sides.map((side, i) => (i === last ? [...side, ...ids] : side));
 }

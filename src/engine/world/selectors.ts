@@ -2,13 +2,22 @@
 
 import type { NodeId } from '../../model/base/ids.ts';
 import { membersInUse } from '../../model/raft/group.ts';
+import { findNewLeader, findOldLeader } from '../../model/raft/oldLeader.ts';
 import type { Selector, SelectorList } from '../../model/scenario/command.ts';
+import type { OldLeader } from '../../model/scenario/director.ts';
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import type { Node, ServerNode } from '../../model/world.ts';
 import { rand } from '../base/rand.ts';
 import { lastIndex } from '../raft/log.ts';
-import { type SelectorView, selectIds, selectList, selectSides } from './selectorResolver.ts';
+import {
+  completeSides,
+  type SelectorView,
+  selectEnds,
+  selectIds,
+  selectList,
+  selectSides,
+} from './selectorResolver.ts';
 
 /** The state that selectors are resolved against. `place` (tick and step within it) seeds the random choices. */
 export interface SelectorScope {
@@ -17,6 +26,7 @@ export interface SelectorScope {
   readonly place: string;
   readonly unplugged: readonly NodeId[];
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
+  readonly oldLeaders: readonly OldLeader[];
 }
 
 /** Returns the leader with the highest term, or null. Crashed and disconnected servers don't count. */
@@ -44,6 +54,8 @@ const viewOf = (scope: SelectorScope): SelectorView<ServerNode> => ({
   unplugged: scope.unplugged,
   names: scope.names,
   leaderAmong: (servers) => findLeaderNode(servers, scope.unplugged),
+  oldLeaderAmong: (servers) => servers.find(({ id }) => id === findOldLeader(scope.oldLeaders, servers)?.id) ?? null,
+  newLeaderAmong: (servers) => findNewLeader(scope.oldLeaders, servers, scope.unplugged),
   leads: ({ raft }) => raft.role.kind === 'leader',
   membersOf: ({ group }) => membersInUse(scope, group),
   lastIndexOf: ({ raft }) => lastIndex(raft.log),
@@ -56,5 +68,18 @@ export const resolveSelector = (scope: SelectorScope, selector: Selector, taken?
 export const resolveSelection = (scope: SelectorScope, selection: SelectorList, taken?: readonly NodeId[]): NodeId[] =>
   selectList(viewOf(scope), selection, taken);
 
-export const resolvePartitionSides = (scope: SelectorScope, sides: readonly SelectorList[]): NodeId[][] =>
+/** Resolves the senders or the receivers of messages. There, `all` includes the clients. */
+export const resolveLinkEnd = (scope: SelectorScope, selection: SelectorList, taken?: readonly NodeId[]): NodeId[] =>
+  selectList({ ...viewOf(scope), isLinkEnd: true }, selection, taken);
+
+export const resolveLinkEnds = (
+  scope: SelectorScope,
+  { from, to }: { readonly from: SelectorList; readonly to: SelectorList },
+): [from: NodeId[], to: NodeId[]] => selectEnds(viewOf(scope), from, to);
+
+export const resolveWrittenSides = (scope: SelectorScope, sides: readonly SelectorList[]): NodeId[][] =>
   selectSides(viewOf(scope), sides);
+
+/** Returns the sides that a partition makes: the written ones, and one more if processes are left. */
+export const resolvePartitionSides = (scope: SelectorScope, sides: readonly SelectorList[]): NodeId[][] =>
+  completeSides(viewOf(scope), resolveWrittenSides(scope, sides));

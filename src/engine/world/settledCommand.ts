@@ -1,4 +1,5 @@
 // Makes a command independent of its place in a script, which random selectors, variables and a value's `*` are not.
+
 import type { NodeId, Tick } from '../../model/base/ids.ts';
 import {
   type Command,
@@ -7,11 +8,13 @@ import {
   type SelectorList,
   valueOfCall,
 } from '../../model/scenario/command.ts';
+import { findIdOnTwoSides } from '../../model/scenario/commandTargets.ts';
+import { withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import type { World } from '../../model/world.ts';
 import { selectorScopeOf } from './measure.ts';
-import { resolvePartitionSides, resolveSelection } from './selectors.ts';
+import { resolveLinkEnd, resolveLinkEnds, resolvePartitionSides, resolveSelection } from './selectors.ts';
 
-export function dependsOnPlace(selector: Selector): boolean {
+function dependsOnPlace(selector: Selector): boolean {
   if (['any', 'majority', 'minority', 'name'].includes(selector.kind)) return true;
   return (
     'of' in selector && (('index' in selector && typeof selector.index === 'string') || dependsOnPlace(selector.of))
@@ -33,6 +36,8 @@ export function settledCommand(
   const isNamed = (selector: Selector): boolean => dependsOnPlace(selector) || alsoNames(selector);
   const scope = selectorScopeOf(before, `${now}.${before.after}`);
   const step = before.step + 1;
+  const settle = (selection: SelectorList, ids: readonly NodeId[]): SelectorList =>
+    selection.some(isNamed) ? named(ids) : selection;
   const list = (selection: SelectorList, others: SelectorList = []): SelectorList =>
     selection.some(isNamed) ? named(resolveSelection(scope, selection, resolveSelection(scope, others))) : selection;
   const one = (selector: Selector): Selector => list([selector])[0] ?? selector;
@@ -47,21 +52,27 @@ export function settledCommand(
   if (command.type === 'start')
     return { ...command, nodes: list(command.nodes), value: expandWildcard(command.value, step) };
   if (command.type === 'partition') {
-    if (!command.sides.flat().some(isNamed)) return command;
+    // An event has ids in place of variables, so it can name a server twice, which no line may.
+    if (!command.sides.flat().some(isNamed) && findIdOnTwoSides(command.sides) === null) return command;
     // A side that matches nobody changes nothing, and the language can't write it.
     const sides = resolvePartitionSides(scope, command.sides).filter((side) => side.length > 0);
-    // Without any side, every server is alone. A side of one server has the same effect.
-    const anyServer = resolveSelection(scope, [{ kind: 'rest' }]).slice(0, 1);
-    return { ...command, sides: (sides.length > 0 ? sides : [anyServer]).map(named) };
+    // Hidden spares join the last side by themselves.
+    const known = withoutHiddenSpares(before, sides.at(-1) ?? [], (id) => id);
+    return { ...command, sides: (known.length > 0 ? [...sides.slice(0, -1), known] : sides).map(named) };
   }
   if (command.type === 'replace')
     return { ...command, nodes: list(command.nodes), by: list(command.by, command.nodes) };
   if (command.type === 'transfer') return { ...command, to: one(command.to) };
   if (command.type === 'workload') return { ...command, clerks: list(command.clerks) };
-  if ('from' in command) return { ...command, from: list(command.from), to: list(command.to) };
+  if ('from' in command) {
+    const [from, to] = resolveLinkEnds(scope, command);
+    return { ...command, from: settle(command.from, from), to: settle(command.to, to) };
+  }
   if ('message' in command && typeof command.message !== 'string') {
     const { next, from, to } = command.message;
-    return { ...command, message: { next, from: list(from), to: list(to, from) } };
+    const senders = resolveLinkEnd(scope, from);
+    const receivers = resolveLinkEnd(scope, to, senders);
+    return { ...command, message: { next, from: settle(from, senders), to: settle(to, receivers) } };
   }
   return 'nodes' in command && command.nodes ? { ...command, nodes: list(command.nodes) } : command;
 }

@@ -11,7 +11,7 @@ import { recordCause } from '../base/eventRecorder.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { WorldDraft } from './draft.ts';
 import { selectorScopeOf } from './measure.ts';
-import { resolveSelection, type SelectorScope } from './selectors.ts';
+import { resolveLinkEnd, resolveSelection, type SelectorScope } from './selectors.ts';
 
 /** Records that the script has reached a stop, and shows the stop's text. */
 export function enterStop(draft: WorldDraft, line: number, action: StopAction): void {
@@ -34,6 +34,7 @@ export function enterStop(draft: WorldDraft, line: number, action: StopAction): 
 /** Resolves the selectors of a stop's focus to process ids. */
 export function focusIn(scope: SelectorScope, focus: LessonFocus): LessonStop['about'] {
   const ids = (nodes: SelectorList, taken: readonly NodeId[] = []) => resolveSelection(scope, nodes, taken);
+  const end = (nodes: SelectorList) => resolveLinkEnd(scope, nodes);
   switch (focus.kind) {
     case 'nodes': {
       const isRest = (set: SelectorList) => set.some(({ kind }) => kind === 'rest');
@@ -47,9 +48,9 @@ export function focusIn(scope: SelectorScope, focus: LessonFocus): LessonStop['a
     case 'log':
       return { kind: 'log', nodes: ids(focus.nodes) };
     case 'link':
-      return { kind: 'link', from: ids(focus.from), to: ids(focus.to) };
+      return { kind: 'link', from: end(focus.from), to: end(focus.to) };
     case 'messages':
-      return { kind: 'messages', from: focus.from && ids(focus.from), to: focus.to && ids(focus.to) };
+      return { kind: 'messages', from: focus.from && end(focus.from), to: focus.to && end(focus.to) };
   }
 }
 

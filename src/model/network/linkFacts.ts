@@ -27,5 +27,5 @@ export type LinkFact =
 
 /** Why a partition doesn't make the sides that it lists. */
 export type PartitionCaveat =
-  /** `no-side`: these processes are on none, so each is alone. `two-sides`: two sides name them, and only one has them. */
+  /** `no-side`: these processes are on none, and so form one more. `two-sides`: two sides name them, and only one has them. */
   { readonly kind: 'no-side' | 'two-sides'; readonly nodes: readonly NodeId[] } | { readonly kind: 'no-cut' };

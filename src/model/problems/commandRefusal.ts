@@ -24,6 +24,7 @@ export type CommandRefusal = CodedUnion<{
   'is-recording': NoValues;
   'not-offered': NoValues;
   'no-effect': NoValues;
+  'below-end': NoValues;
   // The process has the wrong kind or state.
   'not-a-client': AtNode;
   'not-waiting': AtNode;

@@ -1,4 +1,5 @@
 // Why a condition of a scenario is false: a code with the actual values.
+
 import type { CodedUnion, NoValues } from '../base/coded.ts';
 import type { GroupId, LogIndex, NodeId, ShardId, Term, Tick } from '../base/ids.ts';
 import type { Violation } from '../ghost.ts';
@@ -11,6 +12,15 @@ export type ConditionMismatch = ClusterMismatch | ClientMismatch | ShardMismatch
 
 interface AtNode {
   node: NodeId;
+}
+
+/** The logs of two servers first differ at `index`. A term is null if that log ends before. */
+export interface LogDifference {
+  readonly node: NodeId;
+  readonly other: NodeId;
+  readonly index: LogIndex;
+  readonly term: Term | null;
+  readonly otherTerm: Term | null;
 }
 
 export type ClusterMismatch = CodedUnion<{
@@ -27,6 +37,9 @@ export type ClusterMismatch = CodedUnion<{
   'not-applied': NoValues;
   'no-connected-leader': NoValues;
   'terms-differ': { terms: readonly Term[] };
+  'logs-differ': LogDifference;
+  /** A check that counts is true only for `nodes`. */
+  'too-few': { nodes: readonly NodeId[]; wanted: number };
   compared: { left: number; op: ComparisonOperator; right: number };
   /** An amount names a field of several servers, which have these different values. */
   'servers-differ': { field: string; values: readonly number[] };

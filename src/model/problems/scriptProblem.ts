@@ -7,6 +7,8 @@ import type { ConditionMismatch } from './mismatch.ts';
 /** What keeps a check from ever passing in this cluster. */
 export type SetupMistake = CodedUnion<{
   'snapshots-off': NoValues;
+  /** All servers have this election timeout, so they split every vote. */
+  'fixed-timeout': { timeout: Tick };
   /** The shard was given to `group`, which isn't one of the `groups` that have servers. */
   'empty-group': { shard: ShardId; group: GroupId; groups: readonly GroupId[] };
 }>;

@@ -16,10 +16,12 @@ export type MemberList = (typeof MEMBER_LISTS)[number];
 /**
  * Chooses the processes that a command applies to. A selector is resolved when the command runs.
  * - `leader`: the connected, running leader of the highest term. `leaders`: the leaders of any term that haven't crashed.
+ * - `old leader`: the server that led when a command last hit the leader. `new leader`: a leader that has followed it.
  * - `followers`: all other servers that haven't crashed. `connected`: the servers that are up and not disconnected.
- * - `any`: `count` random processes from `of`. `majority`, `minority`: that many random servers.
+ * - `any`: `count` random processes from `of`. `majority`, `minority`: that many random voters. A check counts instead.
  * - `voters`, `learners`, `witnesses`: taken from the configuration in use.
- * - `rest`: every server and clerk that the command doesn't name elsewhere.
+ * - `all`: every process but the clerks. At the end of a link, it has them too.
+ * - `rest`: every process but the clerks that the command doesn't name elsewhere.
  * - `of`: limits a selector to one group. Without `of`, `leader` uses the first group that has a leader.
  */
 export type Selector =
@@ -27,6 +29,8 @@ export type Selector =
   | {
       readonly kind:
         | 'leader'
+        | 'old leader'
+        | 'new leader'
         | 'leaders'
         | 'followers'
         | 'servers'
@@ -159,7 +163,7 @@ export interface NextMessage {
 
 /** An action on the simulation. The page's controls and a scenario's lines use the same commands. */
 export type Command =
-  /** A clerk sends one request, and finds the leader. It starts at `first`, if given. With `via`, it only ever asks that server. */
+  /** Each selected clerk sends one request, and finds the leader. It starts at `first`, if given. With `via`, it only ever asks that server. */
   | {
       readonly type: 'call';
       readonly clerk: Selector;
@@ -237,7 +241,7 @@ export type Command =
       readonly reordering: boolean | null;
       readonly longDelays: boolean | null;
     }
-  /** Servers can only reach their own side. A server in no side is isolated. A clerk in no side reaches all servers. */
+  /** Servers can only reach their own side. Those on no side form one more. A clerk on no side reaches all servers. */
   | { readonly type: 'partition'; readonly sides: readonly SelectorList[] }
   /** Restores all cut links and reconnects all processes. Loss, latency and duplication don't change. */
   | { readonly type: 'heal' }

@@ -36,25 +36,39 @@ export function withTargets(command: Command, ids: readonly NodeId[]): Command {
   return 'nodes' in command && command.nodes ? ({ ...command, nodes } as Command) : command;
 }
 
+const ONE_PROCESS: readonly Selector['kind'][] = [
+  'id',
+  'name',
+  'leader',
+  'old leader',
+  'new leader',
+  'coordinator',
+  'store',
+];
+
 /** Whether a selection can never have more than one process. A variable counts as one. */
 export function isOneProcess([only, other]: SelectorList): boolean {
   if (!only || other) return false;
   if (only.kind === 'any') return only.count === 1;
-  return 'of' in only ? isOneProcess([only.of]) : ['id', 'name', 'leader', 'coordinator', 'store'].includes(only.kind);
+  return 'of' in only ? isOneProcess([only.of]) : ONE_PROCESS.includes(only.kind);
 }
 
 export const hasRest = (selection: SelectorList): boolean => selection.some(({ kind }) => kind === 'rest');
 
-export type CutCommand = Extract<Command, { readonly type: 'cut' | 'mend' }>;
+/** Returns the word that a selector narrows or draws from: `followers` for `any 2 followers of 101`. */
+export const baseSelector = (selector: Selector): Selector => ('of' in selector ? baseSelector(selector.of) : selector);
 
-/**
- * Whether one end of a `cut`, `mend` or `link` is `rest`, and the other has several processes. There, `rest` includes
- * the named servers, so the command also acts on the links among them.
- */
-export function hasInnerLinks({ from, to }: Pick<CutCommand, 'from' | 'to'>): boolean {
-  const named = hasRest(from) ? to : from;
-  return hasRest(from) !== hasRest(to) && !isOneProcess(named) && named.some(({ kind }) => kind !== 'clerks');
+/** Whether a selector is `majority` or `minority`, of all servers or of one group. */
+export function isShare(selector: Selector): boolean {
+  const { kind } = selector.kind === 'of' ? selector.of : selector;
+  return kind === 'majority' || kind === 'minority';
 }
+
+/** Whether a selector chooses at random in a command. */
+export const isDraw = (selector: Selector): boolean =>
+  selector.kind === 'any' || isShare(selector) || ('of' in selector && isDraw(selector.of));
+
+export type CutCommand = Extract<Command, { readonly type: 'cut' | 'mend' }>;
 
 /** A command's selections, and a function that rebuilds the command with others. */
 export interface CommandSelections {
@@ -78,6 +92,16 @@ export function commandSelections(command: Command): CommandSelections {
   return { all: [], put: () => command };
 }
 
-/** Whether a partition's last side is a word that people write for the remaining servers. */
-export const standsForRest = ([only, other]: SelectorList): boolean =>
-  !other && (only?.kind === 'followers' || only?.kind === 'majority' || only?.kind === 'minority');
+export const listIds = (side: SelectorList): string[] =>
+  side.filter((selector) => selector.kind === 'id').map(({ id }) => id);
+
+/** Returns an id that two sides of a partition name, or null. */
+export function findIdOnTwoSides(sides: readonly SelectorList[]): string | null {
+  const placed = new Set<string>();
+  for (const ids of sides.map(listIds)) {
+    const repeated = ids.find((id) => placed.has(id));
+    if (repeated) return repeated;
+    for (const id of ids) placed.add(id);
+  }
+  return null;
+}

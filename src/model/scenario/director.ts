@@ -1,6 +1,6 @@
 // The director: the state of the interpreter that runs a scenario's script. It is part of the world, so a run can pause anywhere.
 
-import { NEVER, type NodeId, type StepIndex, type Tick } from '../base/ids.ts';
+import { type GroupId, NEVER, type NodeId, type StepIndex, type Term, type Tick } from '../base/ids.ts';
 import type { ScriptProblem } from '../problems/scriptProblem.ts';
 import type { Selector } from './command.ts';
 import {
@@ -36,6 +36,8 @@ export interface Director {
   readonly captionStep: StepIndex;
   /** The variables that `let` and `agree` lines have defined. */
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
+  /** The leader that a command has hit last in each group. The latest comes first. */
+  readonly oldLeaders: readonly OldLeader[];
   /** The `agree` statement in progress, if any. */
   readonly agreeing: PendingAgreement | null;
   /** The conditions of `always` lines that haven't failed yet. They are checked after every step. */
@@ -46,6 +48,14 @@ export interface Director {
   readonly handStep: StepIndex | null;
   /** The lesson stop that the run reached last. */
   readonly stop: LessonStop | null;
+}
+
+/** A server that led when a command hit it. */
+export interface OldLeader {
+  readonly id: NodeId;
+  readonly group: GroupId;
+  /** The terms of the group's leaders at that moment. A deposed leader that still believes it leads isn't a new one. */
+  readonly terms: readonly Term[];
 }
 
 /** A stop, question or goal of a lesson that the run has reached. */

@@ -3,20 +3,13 @@ import type { CodedUnion } from '../base/coded.ts';
 import type { NodeId } from '../base/ids.ts';
 
 /** All strings are in the scenario language. `instead` is the line to write. */
-export type Remark = { readonly instead: string } & CodedUnion<{
-  /** A partition leaves `nodes` alone. If it has two sides of one process each, `cut` would cut only their link. */
-  'no-side': { nodes: readonly NodeId[]; cut: string | null };
+export type Remark = CodedUnion<{
   /** A partition puts all servers on one side. `emptySide` has selected nobody. */
-  'no-cut': { emptySide: string | null };
-  /** `rest` in a `cut` includes the `nodes` that the other end names. */
-  'cut-apart': { nodes: readonly NodeId[] };
-  /** `restart` or `connect` has met only the healthy `nodes`, and not the `faulty` ones. */
-  'still-down': { nodes: readonly NodeId[]; faulty: readonly NodeId[] };
-  'still-disconnected': { nodes: readonly NodeId[]; faulty: readonly NodeId[] };
-  /** `word` selects the `others` of its selection, and also `nodes`. */
-  'wider-word': { word: string; others: string; nodes: readonly NodeId[] };
-  /** `recover` names the crashed `nodes`, although a majority is running. */
-  'needless-recovery': { nodes: readonly NodeId[] };
+  'no-cut': { emptySide: string | null; instead: string };
+  /** A repair has missed the fault of `nodes`, which remains. */
+  'missed-repair': { nodes: readonly NodeId[]; instead: string };
+  /** `recover` runs although a majority is running. `instead` is null if there is no fault to repair. */
+  'needless-recovery': { instead: string | null };
 }>;
 
 export interface LineRemark {

@@ -63,6 +63,8 @@ export type Condition =
   | { readonly kind: 'leader'; readonly nodes: SelectorList | null }
   /** There is a leader, and it's none of `nodes`. */
   | { readonly kind: 'leader !='; readonly nodes: SelectorList }
+  /** There is a leader, and it has followed the `old leader`. */
+  | { readonly kind: 'new leader' }
   /** `condition` is false. Make it with `negated`. */
   | { readonly kind: 'not'; readonly condition: Condition }
   /** No running server is a leader. */
@@ -99,6 +101,8 @@ export type Condition =
   | { readonly kind: 'joint' }
   /** All connected servers have the same currentTerm. */
   | { readonly kind: 'terms agree' }
+  /** All running members of each group have the same log. */
+  | { readonly kind: 'logs agree' }
   /** Every acknowledged append is in its key's value exactly once, and each clerk's appends are in order. */
   | { readonly kind: 'appends once' }
   /** Every call of these clerks (all when null) has been answered. */

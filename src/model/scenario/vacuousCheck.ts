@@ -1,5 +1,5 @@
 // A vacuous check is an `await` or `expect` that passed, but judged something other than what its author would think.
-import type { CodedUnion } from '../base/coded.ts';
+import type { CodedUnion, NoValues } from '../base/coded.ts';
 import type { GroupId, NodeId, Tick } from '../base/ids.ts';
 import type { ClientOp } from '../kv/kv.ts';
 import type { ScriptAction } from './scenario.ts';
@@ -22,6 +22,8 @@ export type Vacuity = CodedUnion<{
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };
   'still-leader': JudgedLeader;
+  /** `new leader` has accepted any leader, because no command has hit one. */
+  'no-old-leader': NoValues;
   /**
    * `isWaiting`: the client has a request whose answer would count. `hasWorkload`: a workload sends such requests.
    * `isOverdue`: such a request has had no answer for several seconds.

@@ -11,6 +11,18 @@ function allStatements(script: readonly Statement[]): Statement[] {
   });
 }
 
+/** Returns the statements that follow an `end` in its block, and so can never run. */
+export function statementsBelowEnd(script: readonly Statement[]): Statement[] {
+  const blocks = allActions(script).flatMap((action) => {
+    if (action.do === 'choose') return action.options.map(({ body }) => body);
+    return 'body' in action ? [action.body] : [];
+  });
+  return [script, ...blocks].flatMap((block) => {
+    const end = block.findIndex(({ action }) => action.do === 'end');
+    return end < 0 ? [] : block.slice(end + 1).filter(({ action }) => action.do !== 'end');
+  });
+}
+
 /** A measurement asks for the same script's actions in each of its runs. */
 const actionsCache = new WeakMap<readonly Statement[], readonly ScriptAction[]>();
 

@@ -1,53 +1,62 @@
-// Judges the corrections that split the network, so that none leaves servers alone that were meant to stay together.
+// Judges the corrections that split or repair the network.
 
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
-import { hasInnerLinks, hasRest, isOneProcess, standsForRest } from '../../model/scenario/commandTargets.ts';
+import { hasRest, isOneProcess } from '../../model/scenario/commandTargets.ts';
 import type { Setup } from '../../model/scenario/setup.ts';
 import { printCommand } from '../printCommand.ts';
 import { setupCounts } from '../reader.ts';
-import { hasOpenCuts } from './earlierServer.ts';
 import type { Judgement, Proposal } from './proposal.ts';
 
-const printWithRest = (...sides: SelectorList[]): string =>
-  printCommand({ type: 'partition', sides: [...sides, [{ kind: 'rest' }]] });
+const REST: SelectorList = [{ kind: 'rest' }];
 
-export function judgeSides(command: Command, { typed, above, setup }: Proposal): Judgement {
+const printPartition = (...sides: SelectorList[]): string => printCommand({ type: 'partition', sides });
+
+const printCut = (from: SelectorList, to: SelectorList): string => printCommand({ type: 'cut', from, to, both: true });
+
+export function judgeSides(command: Command, { typed, setup }: Proposal): Judgement {
+  const isTyped = (pattern: RegExp): boolean => typed.some(({ text }) => pattern.test(text));
   switch (command.type) {
     case 'partition':
-      return judgePartition(command.sides, setup);
+      // The user has drawn these borders.
+      return isTyped(/[|[({]/) ? null : judgePartition(command.sides, isTyped(/ and /), setup);
     case 'disconnect': {
-      const isIsolate = typed.some(({ text }) => /^isolate /i.test(text));
-      if (!isIsolate || isOneProcess(command.nodes)) return null;
-      return { code: 'alone-or-together', alone: printCommand(command), together: printWithRest(command.nodes) };
+      const { nodes } = command;
+      if (!isTyped(/^isolate /i) || isOneProcess(nodes) || hasEveryServer(nodes, setup)) return null;
+      return { code: 'alone-or-together', alone: printCommand(command), together: printPartition(nodes, REST) };
     }
-    case 'cut':
-    case 'link':
-      if (!hasInnerLinks(command)) return null;
-      // A partition would end the earlier cuts.
-      if (command.type === 'link' || !command.both || hasOpenCuts(above)) return { code: 'inner-links' };
-      return printWithRest(hasRest(command.from) ? command.to : command.from);
+    case 'mend': {
+      const { from, to } = command;
+      // `heal n1, n2` names servers, and no link.
+      if (!isTyped(/^heal [^<>-]*$/i)) return null;
+      const nodes = hasRest(to) ? from : [...from, ...to];
+      const mend = printCommand({ ...command, from: nodes, to: REST });
+      return { code: 'which-repair', mend, connect: printCommand({ type: 'connect', nodes }) };
+    }
     default:
       return null;
   }
 }
 
-function judgePartition(sides: readonly SelectorList[], setup: Setup): Judgement {
+function judgePartition(sides: readonly SelectorList[], hasAnd: boolean, setup: Setup): Judgement {
   const [first = [], second, third] = sides;
+  if (third) return null;
   const isComplete = hasEveryServer(sides.flat(), setup);
-  if (isComplete && second) return null;
-  if (second ? !third && standsForRest(second) : isOneProcess(first)) return printWithRest(first);
-  if (second && !third && standsForRest(first) && isOneProcess(second)) return printWithRest(second);
-  const [from, to, other] = sides.flat();
-  const isLink = from && to && !other && isOneProcess([from]) && isOneProcess([to]);
-  const cut = isLink ? printCommand({ type: 'cut', from: [from], to: [to], both: true }) : null;
+  if (second) {
+    const partition = printPartition(first, second);
+    return isComplete ? null : { code: 'partition-or-cut', partition, cut: printCut(first, second) };
+  }
   // A single side with all servers doesn't say where the border is, so the message gives an example.
-  const example: SelectorList = first.length > 1 ? first.slice(0, first.length / 2) : [{ kind: 'minority' }];
-  return { code: 'no-side', partition: isComplete ? printWithRest(example) : printWithRest(...sides), cut };
+  const half: SelectorList = first.length > 1 ? first.slice(0, first.length / 2) : [{ kind: 'minority' }];
+  if (isComplete) return { code: 'partition-or-cut', partition: printPartition(half, REST), cut: null };
+  if (!hasAnd || first.length !== 2) return null;
+  return { code: 'partition-or-cut', partition: printPartition(first, REST), cut: printCut(half, first.slice(1)) };
 }
 
-/** Whether the selectors have every server and worker, in any run. */
+/** Whether the selectors are meant for every server and worker. */
 function hasEveryServer(selectors: SelectorList, setup: Setup): boolean {
-  if (selectors.some(({ kind }) => kind === 'rest' || kind === 'servers' || kind === 'all')) return true;
+  const has = (word: string): boolean => selectors.some(({ kind }) => kind === word);
+  if (has('rest') || has('servers') || has('all')) return true;
+  if ((has('leader') && has('followers')) || (has('majority') && has('minority'))) return true;
   const { servers, controllers, workers } = setupCounts(setup);
   const ids = new Set(selectors.filter((selector) => selector.kind === 'id').map(({ id }) => id));
   return (

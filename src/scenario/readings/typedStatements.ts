@@ -1,4 +1,4 @@
-// Splits a text into its statements without parsing it, so that it may have mistakes anywhere.
+// Splits a line into its statements without parsing it, so that it may have mistakes anywhere.
 import { COMMAND_WORDS } from '../commands.ts';
 import { STATEMENT_KEYWORDS } from '../statements.ts';
 import { synonymsOf } from '../synonyms.ts';
@@ -12,7 +12,6 @@ export interface TypedStatement {
   readonly keyword: string;
   /** The words after the first, in lower case. */
   readonly rest: string;
-  readonly hasTime: boolean;
 }
 
 const KEYWORDS: readonly string[] = [...STATEMENT_KEYWORDS, ...COMMAND_WORDS];
@@ -20,9 +19,7 @@ const KEYWORDS: readonly string[] = [...STATEMENT_KEYWORDS, ...COMMAND_WORDS];
 /** Matches the start of a comment, or of a text for the reader. That text's keyword stays, because it may have a time. */
 const PROSE = /(?:^|\s)#|\/\/|(?<=(?:^|[;{]|[@+][\w.]{1,20} ) *(?:note|title|stop|choice|because|hint|reveal)) /i;
 
-export const splitStatements = (text: string): TypedStatement[] => text.split('\n').flatMap(splitLine);
-
-function splitLine(line: string): TypedStatement[] {
+export function splitStatements(line: string): TypedStatement[] {
   const spaced = line.replace(/"[^"]*"|\t/g, (match) => (match === '\t' ? ' ' : match));
   const withoutValues = spaced.replace(/"[^"]*"/g, ({ length }) => '_'.repeat(length));
   const code = spaced.slice(0, PROSE.exec(withoutValues)?.index);
@@ -36,7 +33,6 @@ function splitLine(line: string): TypedStatement[] {
         offset: index + part.length - statement.length,
         keyword: [word, ...synonymsOf(word)].find((known) => KEYWORDS.includes(known)) ?? word,
         rest: text.slice(word.length).trimStart().toLowerCase(),
-        hasTime: statement !== part.trimStart(),
       };
     })
     .filter(({ text }) => text !== '');

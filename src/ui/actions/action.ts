@@ -79,3 +79,9 @@ export function restartCrashedCommand({ nodes }: Pick<World, 'nodes'>): Command 
   const areServers = down.every(({ kind }) => kind === 'server');
   return { type: 'restart', nodes: areServers ? [{ kind: 'down' }] : down.map(({ id }) => selectorForId(id)) };
 }
+
+/** Resumes every paused process. `all` leaves out the clients. */
+export function resumePausedCommand({ nodes }: Pick<World, 'nodes'>): Command {
+  const hasClient = nodes.some(({ kind, health }) => kind === 'clerk' && health === 'paused');
+  return { type: 'resume', nodes: hasClient ? [{ kind: 'all' }, { kind: 'clerks' }] : [{ kind: 'all' }] };
+}

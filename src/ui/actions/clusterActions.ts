@@ -4,7 +4,14 @@ import { later, t } from '../../translations/translate.ts';
 import { andList } from '../../wording/text/richText.ts';
 import { notify } from '../session/notices.ts';
 import type { Session } from '../session/session.ts';
-import { type Action, type MenuSection, restartCrashedCommand, selectorForId, type TargetAction } from './action.ts';
+import {
+  type Action,
+  type MenuSection,
+  restartCrashedCommand,
+  resumePausedCommand,
+  selectorForId,
+  type TargetAction,
+} from './action.ts';
 import { JOB_ACTIONS } from './jobActions.ts';
 
 const LEADER = [
@@ -63,7 +70,8 @@ const NETWORK = [
     label: later`Split the network`,
     offer: (world) => ({
       about: t`A random majority on one side, the rest on the other.`,
-      command: { type: 'partition', sides: [[{ kind: 'majority' }], [{ kind: 'rest' }]] },
+      // A server that is added later is among the rest, and so on the larger side.
+      command: { type: 'partition', sides: [[{ kind: 'minority' }], [{ kind: 'rest' }]] },
       unavailable: whyTooFewServers(3, world),
     }),
   },
@@ -108,7 +116,7 @@ const SERVERS = [
     label: later`Resume all paused`,
     offer: ({ nodes }) => ({
       about: t`Everything that’s paused continues where it stopped.`,
-      command: { type: 'resume', nodes: [{ kind: 'all' }] },
+      command: resumePausedCommand({ nodes }),
       unavailable: nodes.some(({ health }) => health === 'paused') ? null : t`nothing is paused`,
     }),
   },
@@ -175,7 +183,7 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
     run: async (session, { world }) => {
       const has = (wanted: 'down' | 'paused') => world?.nodes.some(({ health }) => health === wanted);
       if (world && has('down')) await session.perform(restartCrashedCommand(world));
-      if (has('paused')) await session.perform({ type: 'resume', nodes: [{ kind: 'all' }] });
+      if (world && has('paused')) await session.perform(resumePausedCommand(world));
     },
   },
 ];

@@ -10,7 +10,7 @@ import type { Command } from '../../model/scenario/command.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { clerksOf, hasCuts, type Node, type ServerNode, serversOf, type World, workersOf } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
-import { restartCrashedCommand, selectorForId } from './action.ts';
+import { restartCrashedCommand, resumePausedCommand, selectorForId } from './action.ts';
 import { entryCommand, isPlainRaft, leaderToWriteTo, nextEntryValue } from './plainEntry.ts';
 
 /** The commands to perform in order, or the reason why the tool is unavailable. */
@@ -105,8 +105,7 @@ export const healTool: ToolbarTool = (world) => {
     commands.push(
       areAll ? restartCrashedCommand(world) : { type: 'restart', nodes: down.map(({ id }) => selectorForId(id)) },
     );
-  if (world.nodes.some(({ health }) => health === 'paused'))
-    commands.push({ type: 'resume', nodes: [{ kind: 'all' }] });
+  if (world.nodes.some(({ health }) => health === 'paused')) commands.push(resumePausedCommand(world));
   for (const server of serversOf(world)) {
     for (const type of slowParts(server, world.setup))
       commands.push({ type, nodes: [selectorForId(server.id)], delay: world.setup[type] } as Command);

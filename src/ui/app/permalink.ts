@@ -14,6 +14,7 @@ import {
 } from '../../links/link.ts';
 import { findLinkMismatch } from '../../links/linkMoment.ts';
 import { isCurrentLink, type LinkedTexts, upgradeLink } from '../../links/linkTarget.ts';
+import { migrateLink } from '../../links/migration.ts';
 import { linkChecksum } from '../../links/packing.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
@@ -177,7 +178,7 @@ export async function openLink(
   }
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkError(target.error);
-  const { link } = target;
+  const link = migrateLink(target.link);
   const read = scenarioOfLink(
     isBuiltInLectureLink(decoded.link) ? { ...link, text: withLectureMark(link.text) } : link,
   );

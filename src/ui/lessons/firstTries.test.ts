@@ -9,6 +9,7 @@ import { LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { findRightChoice, type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
 import { lessonRevision, studentLink } from '../../links/studentLink.ts';
+import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { lessonTexts } from '../announcer/lessonTexts.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
@@ -73,7 +74,9 @@ it('counts a question as skipped once its answer was shown', async () => {
 it('keeps the moves that reach a goal', async () => {
   const { session, tries } = await page(LESSON_TEXT, 3);
   await session.perform({ type: 'crash', nodes: [{ kind: 'id', id: 'n3' }] });
-  expect(tries()).toEqual([{ stop: 3, moves: [expect.stringMatching(/^@\d+\.\d+ crash n3$/)] }]);
+  expect(tries()).toEqual([
+    { stop: 3, moves: [expect.stringMatching(/^@\d+\.\d+ crash n3$/)], engine: ENGINE_VERSION },
+  ]);
 });
 
 it('gives no credit for a solution that the page has played', async () => {

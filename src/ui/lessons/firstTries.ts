@@ -1,14 +1,15 @@
 // Records the reader's first try at each question and goal. The score and the homework file come from these.
 import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
 import type { LessonEngine } from '../../homework/marks.ts';
-import { lessonRevision } from '../../links/studentLink.ts';
+import { formerRevision, lessonRevision } from '../../links/studentLink.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
+import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { countStops, type LessonTask, lessonTasks } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
 import { isLoadFailure } from '../session/loadFailure.ts';
-import { type Attempt, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
+import { type Attempt, engineOfTry, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
 import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
 import { selectArea, selectUserCommands } from '../store/selectors.ts';
 import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
@@ -36,7 +37,10 @@ export function attemptAt(open: OpenLesson): Attempt {
   const empty = { revision: '', id: currentLessonId(open), seed: scenario.setup.seed, tries: [] };
   if (!isHomework(open)) return unsaved.get(scenario.script) ?? empty;
   const revision = lessonRevision(scenario);
-  return readAttempts().find((one) => one.revision === revision) ?? { ...empty, revision };
+  const attempts = readAttempts();
+  const findAttempt = (wanted: string | null): Attempt | undefined => attempts.find((one) => one.revision === wanted);
+  // The tries from before a lesson's migration still count.
+  return findAttempt(revision) ?? { ...(findAttempt(formerRevision(scenario)) ?? empty), revision };
 }
 
 const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
@@ -61,7 +65,9 @@ export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
   if (old && (old.right !== undefined || seen.right === undefined)) return old;
   // In homework, only the run in which the reader chose may judge that choice.
   if (old && isOfOtherRun(old, seen.moves) && isHomework(open)) return old;
-  const first = old ? { ...old, right: seen.right } : seen;
+  const first = old
+    ? { ...old, right: seen.right }
+    : { ...seen, ...(seen.moves?.length && { engine: ENGINE_VERSION }) };
   const next = { ...attempt, tries: [...attempt.tries.filter((one) => one !== old), first] };
   if (isHomework(open)) saveAttempt(next);
   else unsaved.set(open.scenario.script, next);
@@ -119,14 +125,19 @@ async function recordGradersVerdicts(
   open: OpenLesson,
   answers: readonly FirstTry[],
 ): Promise<void> {
-  const grader = await import('../../homework/marks.ts').catch((error: unknown) => {
+  const loading = Promise.all([import('../../homework/marks.ts'), import('../../links/migration.ts')]);
+  const modules = await loading.catch((error: unknown) => {
     if (!isLoadFailure(error)) throw error;
   });
-  if (!grader) return;
+  if (!modules) return;
+  const [grader, { migrateMoves }] = modules;
   try {
     const solution = await grader.solutionMoves(engine, open.scenario);
     for (const first of answers) {
-      const answer = { stop: first.stop, moves: first.moves ?? [] };
+      const answer = {
+        stop: first.stop,
+        moves: migrateMoves(first.moves ?? [], engineOfTry(first), open.scenario.setup),
+      };
       const right = await grader.findRightChoice(engine, open.scenario, solution, answer);
       if (right !== null) recordTry(open, { ...first, right });
     }

@@ -48,7 +48,10 @@ it('a click on a line that waited for its message goes to the hit', () => {
 });
 
 it.each([
-  [`${START} / crash all / restart servers / call c1 put x 1 / await answered`, '2 checks pass · 1 line had no effect'],
+  [
+    `${START} / crash all, c1 / restart servers / call c1 put x 1 / await answered`,
+    '2 checks pass · 1 line had no effect',
+  ],
   [`${START} / drop next InstallSnapshot n1 > n2; expect leader`, '2 checks pass · 1 line had no effect'],
   [
     `${START} / by hand / @5 resume n1 / @6 drop next InstallSnapshot n1 > n2`,

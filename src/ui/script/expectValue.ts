@@ -3,7 +3,7 @@ import type { NodeId } from '../../model/base/ids.ts';
 import { leadersOf } from '../../model/raft/group.ts';
 import type { Condition } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
-import { nodeOf, type ServerNode, serversOf } from '../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { t } from '../../translations/translate.ts';
 import { session } from '../app/pageSession.ts';
 import { selectIsSourceHidden } from '../lessons/hiddenSource.ts';
@@ -32,12 +32,15 @@ export function selectServerToCheck(state: PageState): ServerNode | null {
 export const aboutExpecting = (): string => t`Adds a line to the script that checks this value at this moment.`;
 
 /** A panel lags behind a run that plays, so the value is read once the run stands still. */
-export async function expectValue(id: NodeId, conditionOf: (server: ServerNode) => Condition | null): Promise<void> {
+export async function expectValue(
+  id: NodeId,
+  conditionOf: (server: ServerNode, world: World) => Condition | null,
+): Promise<void> {
   session.pause();
   await session.settled();
   const { world } = pageStore.getState();
   const server = world && nodeOf(world, id);
-  const condition = server?.kind === 'server' && conditionOf(server);
+  const condition = world && server?.kind === 'server' && conditionOf(server, world);
   if (!condition) {
     const most = SCENARIO_LIMITS.word;
     return notify(

@@ -2,12 +2,15 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { builtInScenario } from '../../content/builtInScenario.ts';
 import { byHandLines } from '../../engine/tests/randomScript.fixture.ts';
+import { runTrial } from '../../engine/trials/trial.ts';
 import { serversOf, type World } from '../../model/world.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { withUserCommands } from '../store/selectors.ts';
-import { expectationsOf, valueExpectation } from './expectations.ts';
+import { clusterExpectations, expectationsOf, valueExpectation } from './expectations.ts';
 
 const START = 'raft 1\nnodes 3  snapshot-every 2  disk 0..9\ncall c1 put "a b" "none"\nby hand';
 
@@ -32,3 +35,12 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 25 }))
     });
     await fc.assert(passes, runs);
   });
+
+it.each([
+  ['await leader; wait 100', ['logs agree']],
+  ['await leader; crash leader', ['old leader.role = down', 'logs agree']],
+  ['await leader; partition leader; await new leader', ['new leader', 'old leader.role = leader']],
+])('offers the checks on the whole cluster that hold after %s', (script, checks) => {
+  const { world } = runTrial(builtInScenario(`raft 1; ${script}; end`), { until: null });
+  expect([...clusterExpectations(world).values()].map(printCondition)).toEqual(checks);
+});

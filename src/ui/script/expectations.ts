@@ -1,8 +1,10 @@
 // Turns a value that the page shows into a condition that holds at that moment.
 import { machineData } from '../../model/kv/kv.ts';
+import { findLogDifference } from '../../model/raft/logDifference.ts';
+import { findNewLeader } from '../../model/raft/oldLeader.ts';
 import type { Condition, ServerField } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
-import type { ServerNode } from '../../model/world.ts';
+import { type ServerNode, serversOf, type World } from '../../model/world.ts';
 
 /** Returns the conditions for a server's keys and fields, each under a name that outlasts a change of its value. */
 export function expectationsOf(server: ServerNode): ReadonlyMap<string, Condition> {
@@ -13,6 +15,19 @@ export function expectationsOf(server: ServerNode): ReadonlyMap<string, Conditio
       return condition ? [[`key:${key}`, condition] as const] : [];
     });
   return new Map<string, Condition>([...values, ...fieldExpectations(server).map((one) => [one.field, one] as const)]);
+}
+
+/** Returns the conditions on the whole cluster that hold now, by name. The leaders' need a command that has hit one. */
+export function clusterExpectations(world: World): ReadonlyMap<string, Condition> {
+  const { oldLeaders } = world.director;
+  const servers = serversOf(world);
+  const old = servers.find(({ id }) => id === oldLeaders[0]?.id);
+  const conditions = new Map<string, Condition>();
+  if (old && findNewLeader(oldLeaders, servers, world.unplugged)) conditions.set('new leader', { kind: 'new leader' });
+  const role = old && fieldExpectations(old).find(({ field }) => field === 'role');
+  if (role) conditions.set('old leader', { ...role, node: { kind: 'old leader' } });
+  if (servers.length > 1 && findLogDifference(world) === null) conditions.set('logs agree', { kind: 'logs agree' });
+  return conditions;
 }
 
 /** A crashed server has only what is on its disk. */

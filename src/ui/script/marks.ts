@@ -16,6 +16,7 @@ import type {
   ServerLag,
 } from '../../wire/lines.ts';
 import type { LinesReply } from '../../wire/protocol.ts';
+import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
 import { foundInsteadText, scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
@@ -80,7 +81,17 @@ const MAX_NAMES = 4;
 export function lineMarks(check: FinishedCheck, shown?: LineVisit, waiting: number | null = null): LineMark[] {
   const { lines, visits } = check.run;
   const written = check.text.split('\n');
-  const mark = ({ line, visit: telling, rounds: counted, hits, miss, vacuous, remark }: LineResult): LineMark => {
+  const mark = ({
+    line,
+    visit: telling,
+    rounds: counted,
+    hits,
+    miss,
+    vacuous,
+    remark,
+    hadNoEffect,
+  }: LineResult): LineMark => {
+    if (!telling && hadNoEffect) return { line, tone: 'warning', text: t`no effect` };
     if (!telling) return { line, tone: 'plain', text: t`not reached`, isPending: true };
     if (line === waiting) return { line, tone: 'plain', text: t`waiting here`, isPending: true };
     const isShown = shown?.line === line && visits.includes(shown);
@@ -128,11 +139,15 @@ export function lineNotes(check: ScriptCheck): LineNote[] {
   const firstSilenced = check.run.lines.find(({ visit }) => visit?.outcome.kind === 'silenced')?.line;
   return check.run.lines.flatMap((result): LineNote[] => {
     const { line, visit, late, hits, miss, breach, vacuous, remark } = result;
+    if (!visit && result.hadNoEffect)
+      return [{ line, tone: 'warning', text: commandRefusalText({ code: 'below-end' }) }];
     if (line === firstSilenced)
       return [{ line, tone: 'plain', text: t`After a command by hand, only the notes below “by hand” are shown.` }];
     // The text of the hits counts the tries that found no message.
     const isCounted = hits && visit?.outcome.kind === 'ignored' && !visit.outcome.refusal && !visit.outcome.needed;
-    const reason = visit && !isCounted && reasonText(check, visit);
+    // A remark names the repair that works in the whole network.
+    const isRemarked = remark && visit?.outcome.kind === 'ignored' && visit.outcome.needed;
+    const reason = visit && !isCounted && !isRemarked && reasonText(check, visit);
     const text = sentences(
       reason,
       remark && remarkText(remark),

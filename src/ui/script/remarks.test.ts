@@ -12,6 +12,7 @@ import { flattenRun } from '../../engine/trials/flattenRun.ts';
 import { runDot } from '../../engine/trials/measurement.ts';
 import { runWatchedTrial } from '../../engine/trials/watchedTrial.ts';
 import { scenarioOfRun } from '../../model/scenario/flatRun.ts';
+import { hasCuts, serversOf, type World } from '../../model/world.ts';
 import { print } from '../../scenario/print.ts';
 import { seedFindings } from '../../wording/measure/seedFindings.ts';
 import { checked, noteOf } from './checked.fixture.ts';
@@ -25,24 +26,24 @@ const WRITTEN = 'call c1 put x 1 / await answered / wait 200';
 const warningsOf = (lines: string) => warningLines(runHeadless(checked(lines).scenario, { until: null }), false);
 
 it.each([
-  ['partition leader', 'n1, n3, n4 and n5 are on no side', 'partition leader | rest'],
-  ['partition majority | minority', 'n4 and n5 are on no side', 'partition majority | rest'],
-  ['partition n1 | n3', 'n2, n4 and n5 are on no side', 'cut n1 <> n3'],
-  ['let old = leader / partition $old, n1', 'n3, n4 and n5 are on no side', 'partition $old, n1 | rest'],
   ['partition n1,n2 n3,n4,n5', 'one side has all servers', 'partition n1, n2 | n3, n4, n5'],
   ['crash leader / partition leader | rest', '“leader” selects nobody', 'await leader; partition leader | rest'],
-  ['cut n1, n2, n3 <> rest', 'cuts n1, n2 and n3 off from each other', 'partition n1, n2, n3 | rest'],
-  ['cut n4 <> n5 / cut n1, n2 <> rest', 'cuts n1 and n2 off from each other', 'cut n1, n2 <> n3, n4, n5'],
-  ['cut rest > n1, n2', 'cuts n1 and n2 off from each other', 'cut n3, n4, n5 > n1, n2'],
-  ['crash n5 / restart any follower', 'n5 is still down', 'restart down'],
-  ['crash leader / wait 1s / restart leader', 'restarts n3, which was running. n2 is still down', 'restart down'],
-  ['disconnect leader / wait 1s / connect leader', 'n2 is still disconnected', 'connect disconnected'],
-  ['crash all followers', 'also selects c1 and n2', 'crash followers'],
-  ['crash servers n1, n2', 'also selects n3, n4 and n5', 'crash n1, n2'],
-  ['cut n1 > followers n3', 'also selects n1, n4 and n5', 'cut n1 > n3'],
-  ['let f = all followers', 'also selects c1 and n2', 'let f = followers'],
+  ['crash n5 / restart any follower', 'the fault of n5', 'restart down'],
+  ['crash leader / wait 1s / restart leader', 'the fault of n2', 'restart down'],
+  ['disconnect leader / wait 1s / connect leader', 'the fault of n2', 'connect disconnected'],
+  ['partition leader | rest / wait 1s / connect leader', 'the fault of n2', 'heal'],
+  ['cut leader <> followers / wait 1s / mend leader <> followers', 'the fault of n2', 'heal'],
+  ['cut leader <> rest / wait 1s / mend leader <> rest', 'the fault of n2', 'heal'],
+  ['cut leader <> any follower / wait 100 / mend leader <> any follower', 'the fault of n2 and n5', 'heal'],
+  ['link leader <> rest loss 100% / wait 1s / link leader <> rest loss 0%', 'the fault of n2', 'link all loss 0%'],
+  ['clock leader 10% / wait 2s / clock leader 100%', 'the fault of n2', 'clock old leader 100%'],
+  ['disk leader lying / partition leader / wait 1s / disk leader reliable', 'fault of n2', 'disk old leader reliable'],
+  ['disk servers 500 / wait 100 / disk servers reliable', 'the fault of', 'disk servers 0'],
+  ['apply n1 500 / apply leader 0', 'the fault of n1', 'apply n1 0'],
   [`${WRITTEN} / crash n3 / recover n3`, 'a majority is running', 'restart n3'],
-  ['by hand / @900 partition leader', 'are on no side', 'partition leader | rest'],
+  [`${WRITTEN} / pause n3 / wait 1s / recover n3`, 'a majority is running', 'resume n3'],
+  [`${WRITTEN} / disconnect n3 / wait 1s / recover n3`, 'a majority is running', 'connect n3'],
+  [`${WRITTEN} / crash leader / wait 1s / recover leader`, 'a majority is running', 'restart n2'],
 ])('the editor and the CLI remark on %s', (lines, fact, instead) => {
   const written = `${START} / ${lines}`.split(' / ');
   const check = checked(written.join(' / '));
@@ -50,7 +51,7 @@ it.each([
   expect(note).toContain(fact);
   expect(note).toContain(`“${instead}”`);
   expect(warningsOf(written.join(' / '))).toEqual([
-    `  warning: line ${written.length}: ${note!.replace(/ Broken .*/, '')}`,
+    `  warning: line ${written.length}: ${note!.replace(/ (Broken|(A|\d+) messages? sent during) .*/, '')}`,
   ]);
   const time = /^@\d+ /.exec(written.at(-1)!)?.[0] ?? '';
   expect(warningsOf(written.with(-1, time + instead).join(' / '))).toEqual([]);
@@ -61,7 +62,6 @@ it.each([
   'partition c1 | rest',
   'partition n1 | rest / partition servers, c1',
   'cut leader <> rest',
-  'cut servers <> rest',
   'restart leader',
   'crash n5 / restart n1',
   'crash n5 / let l = leader / restart $l',
@@ -73,26 +73,35 @@ it.each([
   'crash n1 / restart n1, down',
   'pause n1 / resume all servers',
   `${WRITTEN} / crash n1, n2, n3 / recover n3`,
-  `${WRITTEN} / recover n3`,
+  'partition leader',
+  'cut n1, n2 <> rest',
+  'crash all followers',
+  'crash leader / wait 1s / restart old leader',
+  'cut leader <> rest / wait 1s / mend old leader <> rest',
+  'cut n4 <> n5 / cut leader <> n3 / mend leader <> rest',
+  'pause n3, leader / resume followers',
   'crash n5 / by hand / @900 restart leader',
   'disconnect leader / by hand / @260 partition leader | rest',
 ])('%s gets no remark', (lines) => expect(warningsOf(`${START} / ${lines}`)).toEqual([]));
 
-it('remarks on a refused recovery, and on the processes of a job', () => {
+it('remarks on a refused recovery or repair', () => {
   expect(warningsOf(`${START} / crash n3 / recover n3`).at(-1)).toContain('“restart n3”');
-  const job = 'raft 1 / job wordcount workers 3 input text "a b" / partition w1 | coordinator / end';
-  expect(warningsOf(job)).toEqual([expect.stringContaining('f1, w2 and w3 are on no side')]);
+  expect(warningsOf(`${START} / pause leader / wait 1s / resume leader`).at(-1)).toContain('“resume old leader”');
+  expect(warningsOf(`${START} / ${WRITTEN} / recover n3`)).toEqual([expect.stringMatching(/majority is running\.$/)]);
 });
 
-it('advises no cut between two clients', () => {
-  const [warning] = warningsOf('raft 1 / clients 2 / partition c1 | c2');
-  expect(warning).toMatch(/write “partition c1 \| c2 \| rest”\.$/);
+it('marks the lines below “end” as without effect', () => {
+  const lines = `${START} / end / expect count of up = 99`;
+  expect(warningsOf(lines)).toEqual([expect.stringContaining('line 4: This line is below “end”')]);
+  expect(noteOf(checked(lines), 4)).toContain('below “end”');
+  expect(verdictOf(checked(lines)).text).toBe('1 check passes · 1 line had no effect');
+  expect(warningsOf(`${START} / if no leader { end } / expect leader`)).toEqual([]);
 });
 
 it('a restart in one group says nothing about the crashed servers of another', () => {
   const start = 'raft 1 / shards 4 groups 2 nodes 3 / await leader / crash n1, n4';
   expect(warningsOf(`${start} / restart down of 101 / restart any follower of 101`)).toEqual([]);
-  expect(warningsOf(`${start} / restart any follower of 101`)).toEqual([expect.stringContaining('“restart n4”')]);
+  expect(warningsOf(`${start} / restart any follower of 101`)).toEqual([expect.stringContaining('fault of n4,')]);
 });
 
 it('a remark shows in the mark, the verdict, speech, the seeds and the JSON, and fails nothing', () => {
@@ -103,13 +112,13 @@ it('a remark shows in the mark, the verdict, speech, the seeds and the JSON, and
     line: 4,
     text: '2 checks pass · line 4 may not do what it says',
   });
-  expect(visitText(check, check.run.visits.find(({ line }) => line === 4)!)).toContain('n5 is still down');
+  expect(visitText(check, check.run.visits.find(({ line }) => line === 4)!)).toContain('the fault of n5');
   const dots = [1, 2].map((seed) => runDot(check.scenario, seed));
   expect(seedFindings(dots).map(({ text }) => text)).toEqual(['In 2 seeds, line 4 may not do what it says.']);
   expect(scenarioResultJson('', runHeadless(check.scenario, { until: null }))).toMatchObject({
     ok: true,
     linesWithoutEffect: [],
-    remarks: [{ line: 4, reason: 'still-down' }],
+    remarks: [{ line: 4, reason: 'missed-repair' }],
   });
 });
 
@@ -118,13 +127,13 @@ it('a run that becomes a script keeps its links, and its moves by key get no rem
     const run = flattenRun(checked(`${START} / ${lines}`).scenario, { step: 0, tick: 0 }, 1500);
     return run && print(scenarioOfRun(run, '', () => []));
   };
-  expect(flatten('partition minority')).toMatch(/ partition n1, n3\n/);
+  expect(flatten('partition minority')).toMatch(/ partition n1, n3 \| n2, n4, n5\n/);
   expect(warningsOf(flatten('by hand / @400 crash n5 / @500 restart leader')!)).toEqual([]);
 });
 
 it('no lab test gets a remark', LONG, async () => {
   // All tests take half a minute. The sample has those that repair by a role, or list the sides of a partition.
-  const likely = /^ *(partition (?!.*\brest\b)|(restart|connect) (leader|any [fs]))/m;
+  const likely = /^ *(partition (?!.*\brest\b)|(restart|connect|resume|mend) (leader|any [fs]))/m;
   const labs = byBreadth({ sample: LABS.filter(({ text }) => likely.test(text)), full: LABS });
   expect(labs.length).toBeGreaterThan(2);
   for (const lab of labs) {
@@ -134,32 +143,37 @@ it('no lab test gets a remark', LONG, async () => {
   }
 });
 
-const list = fc
-  .uniqueArray(fc.constantFrom('n1', 'n2', 'n3', 'leader', 'followers', 'any follower', 'minority', 'servers', 'all'), {
-    minLength: 1,
-    maxLength: 3,
-  })
-  .map((selectors) => selectors.join(', '));
-const lastLine = fc.oneof(
-  fc.array(list, { minLength: 1, maxLength: 3 }).map((sides) => `partition ${sides.join(' | ')}`),
-  fc.tuple(list, fc.constantFrom('<>', '>')).map(([from, way]) => `cut ${from} ${way} rest`),
-  fc.tuple(fc.constantFrom('restart', 'connect', 'crash', 'recover'), list).map((words) => words.join(' ')),
+const role = fc.constantFrom('leader', 'followers', 'any follower', 'any 2 servers', 'minority');
+const faultAndRepair = fc.constantFrom(
+  ['crash X', 'restart X'],
+  ['pause X', 'resume X'],
+  ['disconnect X', 'connect X'],
+  ['cut X <> rest', 'mend X <> rest'],
+  ['clock X 10%', 'clock X 100%'],
+  ['disk X lying', 'disk X reliable'],
+  ['link X > rest loss 100%', 'link X > rest loss 0%'],
 );
-const fault = fc.constantFrom('wait 1', 'crash n1', 'crash leader; wait 700', 'disconnect n3', 'cut n1 <> n4');
+
+const isWhole = (world: World) =>
+  !hasCuts(world) &&
+  Object.values(world.links).every(({ loss }) => loss === 0) &&
+  serversOf(world).every(({ health, rate, disk }) => health === 'up' && rate === 1000 && !disk.fault);
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 400 }))
-  it(`following the remarks soon leads to a line without one (${runs.numRuns} scripts)`, suite, () => {
+  it(`the line that a remark names repairs the fault, and gets no remark (${runs.numRuns} scripts)`, suite, () => {
     let remarked = 0;
-    const ends = fc.property(fc.nat(999), fault, lastLine, (seed, before, first) => {
-      let line: string | undefined = first;
-      // Each selection can have two words too many, and the last remark can be about the sides.
-      for (let tries = 0; line !== undefined; tries++) {
-        expect(tries, line).toBeLessThan(9);
-        const { run } = checked(`raft 1; seed ${seed}; await leader; wait 100 / ${before} / ${line} / end`);
-        line = run.lines.find((result) => result.line === 3)?.remark?.instead;
-        remarked += Number(tries === 0 && line !== undefined);
-      }
+    const repairs = fc.property(fc.nat(999), faultAndRepair, role, (seed, lines, who) => {
+      const [fault, repair] = lines.map((line) => line.replace('X', who));
+      const run = (last?: string) => {
+        const { scenario } = checked(`raft 1; seed ${seed}; await leader / ${fault} / wait 700 / ${last} / end`);
+        return runHeadless(scenario, { until: null });
+      };
+      const instead = run(repair).remarks[0]?.remark.instead;
+      if (!instead) return;
+      remarked++;
+      const { world, remarks } = run(instead);
+      expect([isWhole(world), remarks], `${fault} / ${instead}`).toEqual([true, []]);
     });
-    fc.assert(ends, runs);
+    fc.assert(repairs, runs);
     expect(remarked).toBeGreaterThan(runs.numRuns / 4);
   });

@@ -147,6 +147,7 @@ export function worldOf(nodes: readonly Node[] = [], rest: Partial<World> = {}):
       caption: null,
       captionStep: 0,
       names: {},
+      oldLeaders: [],
       agreeing: null,
       standing: [],
       failures: [],

@@ -6,6 +6,7 @@ import { formatterByCode } from '../text/textsByCode.ts';
 
 export const commandRefusalText = formatterByCode<CommandRefusal>({
   nobody: () => t`There’s none now.`,
+  'below-end': () => t`This line is below “end”, so it never runs. Move “end” below it.`,
   'no-leader': () => t`There’s no leader now.`,
   'no-servers': () => t`There are no servers.`,
   'no-such-server': () => t`There is no such server.`,

@@ -49,6 +49,21 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
   'not-applied': () => t`The entry was not applied.`,
   'no-connected-leader': () => t`There is no connected leader.`,
   'terms-differ': ({ terms }) => t`The terms are ${andList(terms.map(String))}.`,
+  'logs-differ'({ node, other, index, term, otherTerm }) {
+    const start = t`The logs of ${node} and ${other} first differ at index ${index}.`;
+    if (term === null || otherTerm === null) {
+      const shorter = term === null ? node : other;
+      return sentences(start, t`${shorter} has no entry there.`);
+    }
+    return sentences(
+      start,
+      term !== otherTerm && t`${node} has term ${term} there, and ${other} has term ${otherTerm}.`,
+    );
+  },
+  'too-few': ({ nodes, wanted }) =>
+    nodes.length === 0
+      ? t`It’s true for none of them.`
+      : t`It must be true for at least ${wanted}, but is true only for ${andList(nodes)}.`,
   compared: ({ left, op, right }) =>
     ({
       '!=': t`Both are ${left}.`,

@@ -11,6 +11,8 @@ import { ruleFaultText } from './ruleFault.ts';
 export const setupMistakeText = formatterByCode<SetupMistake>({
   'snapshots-off': () =>
     t`Snapshots are off. To take one after every 10 entries, add the setup line “snapshot-every 10”.`,
+  'fixed-timeout': ({ timeout }) =>
+    t`All servers have the same election timeout, so they split their votes. Give a range, as in “election ${timeout}..${2 * timeout}”.`,
   'empty-group': ({ shard, group, groups }) =>
     t`Shard ${shard} was given to group ${group}, which has no servers. Use a group that has some: ${groups.join(', ')}.`,
 });

@@ -34,6 +34,8 @@ export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice
 }
 
 function choicesMessage(error: ScenarioError, ambiguity: Ambiguity): string {
+  if (ambiguity.code === 'refused') return syntaxErrorText(ambiguity.problem);
+  if (error.code === 'role-first') return ambiguityText(ambiguity);
   // The parser's own message for a singular would name other choices.
   const problem = error.code === 'singular' ? t`Which ${error.word}?` : syntaxErrorText(error);
   return sentences(problem, ambiguityText(ambiguity));
@@ -43,10 +45,11 @@ function messageOf(error: ScenarioError, correction: Correction | null, line: st
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
-  if (error.code === 'singular' && error.command === 'add' && correction?.label.includes(` as ${error.word}`))
-    return t`Name the server first, and then its role.`;
+  // The typed words, such as `a follower`, may not work after `crash`.
+  const stopped = error.code === 'stop-of-server' && /^crash ([^;#]+)$/.exec(correction?.label ?? '')?.[1];
+  if (stopped) return syntaxErrorText({ ...error, found: stopped });
   // The parser's own message would advise the `any` that the correction has left out.
-  if (error.code === 'singular' && correction && !error.command && !correction.label.includes(`any ${error.word}`))
+  if (error.code === 'singular' && correction && !error.aim && !/\bany\b/.test(correction.label))
     return t`“${error.word}” isn’t needed here.`;
   if (correction) return syntaxErrorText(error);
   const read = line.slice(0, error.column - 1);

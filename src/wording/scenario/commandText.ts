@@ -12,13 +12,13 @@ import type {
   SelectorList,
   Workload,
 } from '../../model/scenario/command.ts';
-import { hasInnerLinks, withTargets } from '../../model/scenario/commandTargets.ts';
+import { isOneProcess, withTargets } from '../../model/scenario/commandTargets.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { subjectOf as namesOf } from '../story/subject.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { keyOrValueText, opText, truncate } from '../text/op.ts';
 import { andList, joinWithCommas, messageDirectionText, plural } from '../text/richText.ts';
-import { grammaticalNumber, linkEndTexts, pickedSelectionText, selectionText, selectorText } from './selectorText.ts';
+import { grammaticalNumber, linkEndText, pickedSelectionText, selectionText, selectorText } from './selectorText.ts';
 import { optionName, SETUP_OPTION_TEXTS } from './setupOptions.ts';
 
 /** The instruction has no full stop. Transcripts (line.ts) print it too, so its wording must stay stable. */
@@ -37,7 +37,7 @@ export function withCaveat(words: string, caveat: PartitionCaveat | undefined): 
   if (caveat.kind === 'no-cut') return t`${words}, which cuts nothing`;
   const { who, size } = namesOf(caveat.nodes);
   if (caveat.kind === 'two-sides') return t`${words}, which puts ${who} on only one side`;
-  return plural(size, t`${words}, which leaves ${who} alone`, t`${words}, which leaves ${who} each alone`);
+  return plural(size, t`${words}, which leaves ${who} alone`, t`${words}, which leaves ${who} together`);
 }
 
 type Words = readonly [instruction: string, event: string];
@@ -142,15 +142,14 @@ function wordsOf(command: Command): Words {
         : [t`Run the clock of ${nodes} at ${percent} speed`, t`the clock of ${nodes} now runs at ${percent} speed`];
     }
     case 'cut': {
-      const [from, to] = linkEndTexts(command);
+      const from = linkEndText(command.from);
+      const to = linkEndText(command.to);
       if (!command.both) return [t`Cut the link from ${from} to ${to}`, t`the link from ${from} to ${to} is cut`];
-      const event = hasInnerLinks(command)
-        ? t`${from} is cut off from ${to}`
-        : plural(n, t`${who} is cut off from ${to}`, t`${who} are cut off from ${to}`);
+      const event = plural(n, t`${who} is cut off from ${to}`, t`${who} are cut off from ${to}`);
       return [t`Cut ${from} off from ${to}`, event];
     }
     case 'mend': {
-      const to = selectionText(command.to);
+      const to = linkEndText(command.to);
       const reconnected = plural(n, t`${who} is reconnected with ${to}`, t`${who} are reconnected with ${to}`);
       return command.both
         ? [t`Reconnect ${nodes} with ${to}`, reconnected]
@@ -330,14 +329,15 @@ export function networkChangeTexts({
 export function linkChangeTexts(command: Extract<Command, { type: 'link' }>): readonly [string, readonly string[]] {
   const { from, to, both, loss, duplicate, latency } = command;
   const isAll = (side: SelectorList) => side.length === 1 && side[0]?.kind === 'all';
-  const [fromText, toText] = linkEndTexts(command);
+  const fromText = linkEndText(from);
+  const toText = linkEndText(to);
   const which =
     isAll(from) && isAll(to)
       ? t`every link`
       : both
         ? isAll(from) || isAll(to)
           ? t`every link of ${selectionText(isAll(from) ? to : from)}`
-          : from.length + to.length === 2 && !hasInnerLinks(command)
+          : from.length + to.length === 2 && isOneProcess(from)
             ? t`the link ${fromText}–${toText}`
             : t`the link between ${fromText} and ${toText}`
         : t`the link from ${fromText} to ${toText}`;

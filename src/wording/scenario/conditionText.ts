@@ -65,6 +65,10 @@ export function conditionText(condition: Condition, names: Names): string | null
       return resolveNames(condition.nodes, names).length === 0
         ? t`a server leads`
         : t`a server other than ${who(condition.nodes)} leads`;
+    case 'new leader':
+      return t`a new leader is elected`;
+    case 'logs agree':
+      return t`all running servers have the same log`;
     case 'no leader':
       return t`no server leads`;
     case 'committed': {

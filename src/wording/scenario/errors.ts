@@ -11,7 +11,7 @@ import { drawingSyntaxText } from '../drawing/drawingError.ts';
 import { impossibleText } from '../drawing/impossible.ts';
 import { truncate } from '../text/op.ts';
 import { andList, orList, sentences } from '../text/richText.ts';
-import { aimedCommandText } from './ambiguityText.ts';
+import { aimedCommandText, twoSelectorsText } from './ambiguityText.ts';
 import { badNumberText } from './numbers.ts';
 import { didYouMean } from './quoting.ts';
 import { syntaxExamplesFor, unexpectedTokenText } from './unexpected.ts';
@@ -176,9 +176,20 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   // ---- errors in names of processes and groups
   'any-twice': () => t`Write "any" only once.`,
   'bad-draw': ({ most: max }) => t`The number after "any" must be from 1 to ${max}.`,
-  singular: ({ word, plural, command }) =>
-    command
-      ? sentences(t`Which ${word}?`, aimedCommandText(command))
+  'two-selectors': ({ first, second }) => twoSelectorsText(first, second),
+  'role-first': () => t`Name the server first, and then its role.`,
+  'start-of-servers': () =>
+    t`"start" proposes a value to a server. To start crashed servers again, write "restart down".`,
+  'two-sides': ({ id, cut }) =>
+    sentences(
+      t`${id} can be on only one side.`,
+      cut ? t`To let it reach both sides, write "${cut}".` : t`Remove it from the others.`,
+    ),
+  'random-check': ({ found, instead }) =>
+    t`A check never chooses at random, and here it can’t count "${found}". Name the servers, as in "${instead}".`,
+  singular: ({ word, plural, aim }) =>
+    aim
+      ? sentences(t`Which ${word}?`, aimedCommandText(aim))
       : t`Which ${word}? Write "any ${word}" for one, or "${plural}" for all.`,
   'unknown-process': ({ found, meant }) =>
     sentences(t`There is no server or client called "${truncate(found)}".`, didYouMean(meant)),
@@ -196,6 +207,8 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
   'about-twice': () => t`A text has only one "about".`,
   'stop-of-server': ({ found }) =>
     t`A stop halts the lesson and shows a text. To stop a server, write "crash ${found}" or "pause ${found}".`,
+  'stop-of-command': ({ found }) =>
+    t`A stop halts the lesson and shows a text. To end the ${found}, write "${found} off".`,
   'empty-text': ({ text }) => t(EMPTY_TEXTS[text]),
   'many-words': ({ most: max, count }) =>
     t`This text has ${count} words. Use at most ${max}, so that it can be read at a glance.`,

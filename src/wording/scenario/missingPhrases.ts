@@ -71,15 +71,28 @@ export function missingPhraseHint(line: string): string | null {
   }
   if (!/^\s*([@+]\S+ +)?(await|expect|always|if|committed)\b/i.test(code)) return null;
   if (/ or |\|\|/.test(code)) return t`A condition in a script can’t have “or”. Only a breakpoint can.`;
-  const [, one, other] = /([$\w]+)\.log *!?=+ *([$\w]+)\.log\b/.exec(code) ?? [];
-  if (one && other) {
-    const example = verbatim`${one}.commitIndex = ${other}.commitIndex`;
-    return t`A script can’t compare whole logs, but it can compare lastIndex or commitIndex: ${example}`;
+  if (/\.log *!?=+ *[$\w]+\.log\b/.test(code))
+    return t`To compare the whole logs of all running servers, use the condition “logs agree”.`;
+  const [, answer] = /\banswer *(!?=.+)/.exec(code) ?? [];
+  if (answer) {
+    const example = verbatim`answer c1 ${answer.trim()}`;
+    return t`Name the client, as in “${example}”.`;
+  }
+  const [, check, owner = 'leader', key = '', value] =
+    /^\s*(await|expect|always) +(?:(n\d+|leader)(?:\.| has ))?(\w+) *=+ *(\w+(?: on .+)?)\s*…?$/.exec(code) ?? [];
+  if (check && value) {
+    const line = verbatim`${check} value ${key}=${value.includes(' on ') ? value : `${value} on ${owner}`}`;
+    return t`If “${key}” is a key of the store, write “${line}”.`;
   }
   const [, pair, server] = /\bcommitted (\w+ ?= ?\w+) on (n\d+|leader)\b/.exec(code) ?? [];
   if (pair && server) {
     const example = verbatim`value ${pair} on ${server}`;
     return t`“committed” takes a number of servers. To check the store of one server, use this condition: ${example}`;
+  }
+  const [, written] = /\bcommitted (\w+ ?= ?\w+) on (?:a )?(?:majority|all|servers)\b/.exec(code) ?? [];
+  if (written) {
+    const example = verbatim`value ${written} on majority`;
+    return t`“committed” takes a number of servers. To count the stores of the current voters, use this condition: ${example}`;
   }
   if (/\b(n\d+|leader) (rejects|refuses|accepts|sends|receives|votes|grants|truncates|steps)\b/.test(code)) {
     const example = verbatim`leader.nextIndex for n1 < 5`;

@@ -1,7 +1,6 @@
 // Names the processes that a selector picks, such as `the leader`.
 
-import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
-import { hasInnerLinks, hasRest } from '../../model/scenario/commandTargets.ts';
+import type { Selector, SelectorList } from '../../model/scenario/command.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { groupName } from '../shards/groupNames.ts';
 import { andList, plural } from '../text/richText.ts';
@@ -37,6 +36,12 @@ export function selectorText(selector: Selector, choice: Article = 'open'): stri
       return selector.name;
     case 'leader':
       return t`the leader`;
+    case 'old leader':
+      return t`the old leader`;
+    case 'new leader':
+      return t`the new leader`;
+    case 'all':
+      return t`all processes but the clients`;
     case 'coordinator':
       return t`the coordinator`;
     case 'store':
@@ -106,13 +111,7 @@ export function pickedSelectionText(selection: SelectorList): string {
   return selection.length === 0 ? t`no server` : andList(selection.map((selector) => selectorText(selector, 'made')));
 }
 
-/** Names both ends of a command's links. "The rest" would hide that the named servers lose their links to each other. */
-export function linkEndTexts(command: Extract<Command, { readonly from: SelectorList }>): [from: string, to: string] {
-  const isEach = command.type !== 'mend' && hasInnerLinks(command);
-  const endText = (end: SelectorList): string => {
-    if (!isEach) return selectionText(end);
-    if (!hasRest(end)) return t`each of ${selectionText(end)}`;
-    return andList(end.map((selector) => (selector.kind === 'rest' ? t`all others` : selectorText(selector))));
-  };
-  return [endText(command.from), endText(command.to)];
+/** Like `selectionText`, but for an end of a link, where `all` includes the clients. */
+export function linkEndText(end: SelectorList): string {
+  return end.some(({ kind }) => kind === 'all') ? t`all processes` : selectionText(end);
 }

@@ -59,6 +59,14 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
         t`To check that another server leads, use “leader != ${server}”.`,
       );
     }
+    case 'no-old-leader': {
+      const naming = verbatim`let old = leader`;
+      const line = verbatim`${action.do} leader != $old${printLimit(action)}`;
+      return sentences(
+        t`No command has hit a leader, so this accepts any leader.`,
+        t`To compare with an earlier one, put “${naming}” above, and write “${line}”.`,
+      );
+    }
     case 'no-answers': {
       const { client, isWaiting, hasWorkload, isOverdue } = vacuity;
       const isOfAppends = action.condition.kind === 'appends once';

@@ -4,7 +4,6 @@ import { isKvRead, isKvWrite } from '../../model/kv/opTraits.ts';
 import type { Envelope } from '../../model/network/message.ts';
 import { isHeartbeat, isRequest } from '../../model/network/messageTraits.ts';
 import type { Command, CommandType, MessageCommand } from '../../model/scenario/command.ts';
-import { hasInnerLinks } from '../../model/scenario/commandTargets.ts';
 import type { BugId } from '../../model/scenario/setup.ts';
 import type { Action } from '../../model/story.ts';
 import { t } from '../../translations/translate.ts';
@@ -16,7 +15,7 @@ import {
   priorityOrderText,
   targetMessageText,
 } from '../scenario/commandText.ts';
-import { linkEndTexts, selectionText, selectorText } from '../scenario/selectorText.ts';
+import { linkEndText, selectionText, selectorText } from '../scenario/selectorText.ts';
 import { optionName } from '../scenario/setupOptions.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { messageTypeName } from '../text/message.ts';
@@ -86,7 +85,7 @@ export function actionSentences(actions: readonly Action[], context: ActionConte
 /** Adds the facts about the links to a command's `own` sentence. The real sides replace it if it only lists others. */
 function addLinkFacts(own: string, { command, linkFacts = [] }: Action, actor: string): string {
   const [first, ...others] = linkFacts;
-  if (first?.kind === 'split' && (command.type === 'partition' || (command.type === 'cut' && hasInnerLinks(command))))
+  if (first?.kind === 'split' && command.type === 'partition')
     return sentences(splitSentence(first, actor), ...others.map(linkFactSentence));
   return sentences(own, ...linkFacts.map(linkFactSentence));
 }
@@ -237,7 +236,8 @@ function requestsText(series: readonly Action[]): string {
 }
 
 function cutSentence(command: Command & { readonly type: 'cut' | 'mend' }, actor: string): string {
-  const [from, to] = linkEndTexts(command);
+  const from = linkEndText(command.from);
+  const to = linkEndText(command.to);
   if (command.type === 'cut')
     return command.both ? t`${actor} cut ${from} off from ${to}.` : t`${actor} cut the link from ${from} to ${to}.`;
   return command.both

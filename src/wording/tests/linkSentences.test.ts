@@ -1,4 +1,5 @@
 // The story says who really reaches whom, and the events' words for a command don't mislead.
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
@@ -6,6 +7,7 @@ import { stepCursor } from '../../engine/timeline/timeline.ts';
 import { performCommand } from '../../engine/world/perform.ts';
 import { settledCommand } from '../../engine/world/settledCommand.ts';
 import { toArray } from '../../model/base/list.ts';
+import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
 import { isCut, linkRule, serversOf, type World } from '../../model/world.ts';
 import { parseCommand } from '../../scenario/parse.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
@@ -39,19 +41,16 @@ const rowsOf = (table: string) =>
 
 it.each(
   rowsOf(`
-partition leader ⇒ cut every server off from all others.
-partition n1 | n3 ⇒ cut every server off from all others.
-partition c1 | leader ⇒ cut every server off from all others. c1 could reach no server.
-partition n1, n2 ⇒ split the network, leaving n1 and n2 together, and n3, n4 and n5 each alone.
-partition n1, n2 | n2, n3 ⇒ split the network, leaving n1 and n2 together, and n3, n4 and n5 each alone.
-partition minority ⇒ split the network, leaving n1 and n3 together, and n2, n4 and n5 each alone.
-partition majority | minority ⇒ split the network, leaving n1, n2 and n3 together, and n4 and n5 each alone.
-crash n5 / wait 100 / partition leader | followers ⇒ split the network, leaving n1, n3 and n4 together, and n2 and n5 each alone.
+partition leader ⇒ cut the leader n2 off from the other servers.
+partition n1 | n3 ⇒ split the network, leaving n2, n4 and n5 together, and n1 and n3 each alone.
+partition n1, n2 ⇒ cut n1 and n2 off from the other servers.
+partition majority | minority ⇒ cut n4 and n5 off from the other servers.
+crash n5 / wait 100 / partition leader | followers ⇒ cut the leader n2 off from the other servers.
 partition n1, n2 | n3, n4 ⇒ split the network into n1 and n2 | n3 and n4, leaving n5 alone.
 disconnect n1 / partition n1, n2 | rest ⇒ split the network, leaving n3, n4 and n5 together, and n1 and n2 each alone.
-cut n1, n2, n3 <> rest ⇒ split the network, leaving n4 and n5 together, and n1, n2 and n3 each alone.
-cut n1, n2 > rest ⇒ cut the link from each of n1 and n2 to all others.
-link n1, n2 <> rest loss 5% ⇒ set the link between each of n1 and n2 and all others to 5% loss.
+cut n1, n2, n3 <> rest ⇒ cut n1, n2 and n3 off from the rest.
+cut n1, n2 <> servers ⇒ cut n1 and n2 off from all servers. That split the network, leaving n3, n4 and n5 together, and n1 and n2 each alone.
+link n1, n2 <> rest loss 5% ⇒ set the link between n1 and n2 and the rest to 5% loss.
 cut n1 <> n2, n3, n4 / cut n1 <> n5 ⇒ cut n1 off from n5. That cut n1 off from the other servers.
 partition leader | rest / partition n1 | rest ⇒ cut n1 off from the other servers. That reconnected n2 with n3, n4 and n5.
 cut n4 > n5 / partition n1 | rest ⇒ cut n1 off from the other servers. That reconnected n4 with n5.
@@ -74,6 +73,7 @@ cut n3 <> rest / cut n1 <> rest ⇒ cut n1 off from the rest.
 cut n1, n2 <> n3, n4, n5 ⇒ cut n1 and n2 off from n3, n4 and n5.
 cut n1 <> n3 ⇒ cut n1 off from n3.
 disconnect n1, n3 / connect n1 ⇒ reconnected n1.
+cut n1 <> n2 / disconnect n1 / connect n1 ⇒ reconnected n1.
 partition n3 | rest / disconnect n1, n4 / connect n1 / connect n4 ⇒ reconnected n1 and n4.
 partition n3 | rest / link n1 <> n3 loss 50% / heal ⇒ repaired the network.`),
 )('keeps the true sentence of %s', (lines, sentence) => expect(lastSentence(lines)).toBe(sentence));
@@ -82,16 +82,15 @@ it('names the processes of a job that a partition leaves alone', () => {
   const told = (line: string) =>
     actionSentences(actionsOf(timelineAt(`job wordcount workers 2 input text "a b"\n${line}`, 10)))[0]!.text;
   expect(told('partition w1 | rest')).toBe('The scenario split the network into w1 | the rest.');
-  expect(told('partition w1, m1')).toContain('leaving m1 and w1 together, and f1 and w2 each alone.');
+  expect(told('partition w1, m1')).toContain('into m1 and w1 | f1 and w2.');
 });
 
 it.each([
-  ['partition n1, n2', 'which leaves n3, n4 and n5 each alone'],
+  ['partition n1, n2', 'which leaves n3, n4 and n5 together'],
   ['partition n1, n2 | n3, n4', 'which leaves n5 alone'],
-  ['partition n1, n2 | n2, n3, n4, n5', 'which puts n2 on only one side'],
+  ['partition n1, leader | n2, n3, n4, n5', 'which puts n2 on only one side'],
   ['partition n1,n2 n3,n4,n5', 'which cuts nothing'],
   ['crash leader / partition leader | rest', 'which cuts nothing'],
-  ['cut n1, n2 <> rest', 'each of n1 and n2'],
 ])('the events, the timeline and the transcript qualify %s', (lines, words) => {
   const timeline = timelineAt(`await leader\n${lines.replaceAll(' / ', '\n')}`, 300);
   const event = timeline.window.events.findLast(({ type }) => type === 'CommandPerformed')!;
@@ -110,7 +109,10 @@ function scripts(servers: number) {
   const list = fc
     .array(fc.oneof(id, id, word), { minLength: 1, maxLength: Math.ceil(servers / 2) })
     .map((selectors) => selectors.join(', '));
-  const partition = fc.array(list, { minLength: 1, maxLength: 5 }).map((sides) => `partition ${sides.join(' | ')}`);
+  const partition = fc
+    .array(list, { minLength: 1, maxLength: 5 })
+    .map((sides) => `partition ${sides.join(' | ')}`)
+    .filter((line) => parseCommand(line.replaceAll('$old', 'leader'), { ...DEFAULT_SETUP, servers }).ok);
   const link = fc.tuple(fc.constantFrom('cut', 'cut', 'mend'), list, fc.constantFrom('<>', '<>', '>'), list);
   const plug = fc.tuple(fc.constantFrom('connect', 'disconnect'), fc.oneof(id, word));
   const line = fc.oneof(
@@ -214,7 +216,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 900 })) {
 
 it('keeps the sentences about the real links short with 25 servers', () => {
   const texts = fc
-    .sample(scripts(25), { seed: 1, numRuns: 12 })
+    .sample(scripts(25), { seed: 1, numRuns: 20 })
     .flatMap(playEach)
     .map(({ text = '' }) => text);
   const added = texts.flatMap((text) => text.split(/(?<=\.) /)).filter((text) => /leaving|^That |still/.test(text));

@@ -1,7 +1,15 @@
 // Grades homework files in the page: reads them, finds their lesson, and keeps the result for the dialog.
+
 import { createStore } from 'zustand/vanilla';
 import { lessonTemplate } from '../../../content/lessons/template.ts';
-import { type Assignment, assignmentMismatch, builtInAssignment, possibleIds } from '../../../homework/assignment.ts';
+import {
+  type Assignment,
+  assignmentMismatch,
+  builtInAssignment,
+  currentLesson,
+  ownAssignment,
+  possibleIds,
+} from '../../../homework/assignment.ts';
 import {
   addFiles,
   bytesToRead,
@@ -17,8 +25,8 @@ import { GradingError } from '../../../homework/marks.ts';
 import { decodeLink, textOfLink } from '../../../links/link.ts';
 import { looksLikeLink } from '../../../links/linkRepair.ts';
 import { isCurrentLink, upgradeLink } from '../../../links/linkTarget.ts';
+import { migrateLink } from '../../../links/migration.ts';
 import { countStops } from '../../../model/scenario/director.ts';
-import { parse } from '../../../scenario/parse.ts';
 import { t } from '../../../translations/translate.ts';
 import { linkProblemText } from '../../../wording/problems/linkProblem.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY, readLessonDraft } from '../../store/saved/lessonDraft.ts';
@@ -60,8 +68,8 @@ export function closeGrading(): void {
 }
 
 function lessonOf(text: string): Assignment | null {
-  const read = parse(text);
-  return read.ok && countStops(read.scenario.script) > 0 ? { kind: 'lesson', scenario: read.scenario } : null;
+  const assignment = ownAssignment(text);
+  return assignment && countStops(assignment.scenario.script) > 0 ? assignment : null;
 }
 
 const startOf = async (file: File, bytes: number): Promise<Uint8Array> =>
@@ -129,12 +137,13 @@ async function lessonOfLink(address: string): Promise<Assignment | string> {
   const linked = isCurrentLink(decoded.link) ? {} : (await import('../../../links/linkedTexts.ts')).LINKED_TEXTS;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkProblemText(target.error);
-  return lessonOf(textOfLink(target.link)) ?? t`This link doesn’t lead to a lesson.`;
+  return lessonOf(textOfLink(migrateLink(target.link))) ?? t`This link doesn’t lead to a lesson.`;
 }
 
 /** Returns the lesson that most files are for. Its text never comes from a student's homework file. */
 function likeliestAssignment(files: readonly HandInFile[], dropped: readonly Assignment[]): Assignment | undefined {
-  const named = files.flatMap(({ read }) => (read.ok ? [read.handIn.lesson] : []));
+  const handIns = files.flatMap(({ read }) => (read.ok ? [read.handIn] : []));
+  const named = handIns.map(({ lesson }) => lesson);
   const { scenario, isPreview } = pageStore.getState();
   const versions = readBackups().flatMap(({ of, text }) =>
     of === LESSON_DRAFT_KEY || of === QUESTION_KEY ? [text] : [],
@@ -144,7 +153,8 @@ function likeliestAssignment(files: readonly HandInFile[], dropped: readonly Ass
     ...[...new Set(named.flatMap(possibleIds))].map(builtInAssignment),
     ...[...versions, lessonTemplate(), scenario.source ?? ''].map(lessonOf),
   ];
-  const matches = (one: Assignment) => named.filter((lesson) => assignmentMismatch(one, lesson) === null).length;
+  const matches = (one: Assignment) =>
+    handIns.filter((handIn) => assignmentMismatch(one, currentLesson(one, handIn)) === null).length;
   // The lecturer's own lessons count even without a match, so that each file is told how it differs.
   const candidates = [...dropped, own, ...others.filter((one) => one && matches(one) > 0)].filter(
     (one) => one !== null,

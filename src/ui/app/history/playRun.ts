@@ -1,6 +1,8 @@
 // Keeps Play's run under "Other versions" when another area replaces it, as a lesson's "Go on in Play" does. Back may
 // not lead to that run, because the user may have left it with Back.
+
 import { decodeLink, encodeLink, textOfLink } from '../../../links/link.ts';
+import { migrateLink } from '../../../links/migration.ts';
 import { linkChecksum } from '../../../links/packing.ts';
 import { parse } from '../../../scenario/parse.ts';
 import { t } from '../../../translations/translate.ts';
@@ -41,7 +43,7 @@ export function watchReplacedRuns(): void {
 
 function scenarioTextIn(link: string | null): string {
   const decoded = decodeLink(link ?? '');
-  return decoded.ok ? textOfLink(decoded.link) : '';
+  return decoded.ok ? textOfLink(migrateLink(decoded.link)) : '';
 }
 
 /** Backs up a run that has lines by hand, unless it's a received link's unchanged run, or the new run continues it. */

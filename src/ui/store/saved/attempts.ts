@@ -13,6 +13,8 @@ const FirstTrySchema = v.looseObject({
   right: v.optional(v.number()),
   /** All moves until then. null: the reader has let the page show the answer or the solution. */
   moves: v.nullable(v.array(v.string())),
+  /** The engine that the moves were made with. Absent without moves, and before engine 10. */
+  engine: v.optional(v.number()),
 });
 
 const AttemptSchema = v.object({
@@ -49,3 +51,8 @@ export function mergeAttempts(older: readonly unknown[], newer: readonly unknown
   });
   return [...older.filter((item) => !replaced.has(item)), ...merged];
 }
+
+/** The last engine whose tries don't name it. */
+const UNNAMED_ENGINE = 9;
+
+export const engineOfTry = ({ engine = UNNAMED_ENGINE }: FirstTry): number => engine;

@@ -1,13 +1,16 @@
 // The dialog in which a student types their name and saves their homework as a file.
+
 import { Download } from 'lucide-react';
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { EXERCISES } from '../../../content/exercises/exercises.ts';
 import { EXERCISES_LESSON, HAND_IN_LIMITS, type HandIn, handInText } from '../../../homework/handIn.ts';
+import { migrateMoves } from '../../../links/migration.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { attemptAt, countDone } from '../../lessons/firstTries.ts';
+import { engineOfTry } from '../../store/saved/attempts.ts';
 import { readExercises } from '../../store/saved/exercises.ts';
 import { selectArea } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
@@ -31,7 +34,10 @@ function exerciseWork(): Work {
 function lessonWork(state: PageState): Work {
   const { title } = state.scenario;
   const { id, revision, seed, tries } = attemptAt(state);
-  const answers = tries.flatMap(({ stop, choice, moves }) => (moves ? [{ stop, choice, moves }] : []));
+  const answers = tries.flatMap((first) => {
+    const { stop, choice, moves } = first;
+    return moves ? [{ stop, choice, moves: migrateMoves(moves, engineOfTry(first), state.scenario.setup) }] : [];
+  });
   const [name, questions, goals] = [scenarioText(title), countDone(state, 'question'), countDone(state, 'goal')];
   const summary = sentences(
     t`The file has your first answers and your moves for “${name}”.`,

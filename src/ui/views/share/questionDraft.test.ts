@@ -146,7 +146,7 @@ describe('a draft of release 1.0.0', () => {
     const later = await tabWith(copiedRun);
     const form = later.form();
     expect(form.given?.key).toBe(JSON.stringify([later.run().place, null, checkQuestion(form)]));
-    expect(`#${encodeLink(studentLink(read(form.given?.lesson ?? '')))}`).toBe(question);
+    expect(`#${encodeLink({ ...studentLink(read(form.given?.lesson ?? '')), engine: 9 })}`).toBe(question);
   });
 
   it('without a moment keeps its mark while the run has exactly its commands', async () => {

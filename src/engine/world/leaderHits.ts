@@ -1,0 +1,32 @@
+// Notes the leader that a command has hit, for the selectors `old leader` and `new leader`.
+
+import type { NodeId } from '../../model/base/ids.ts';
+import { leadersOf, reachedVoters, reachesMajority } from '../../model/raft/group.ts';
+import type { Command } from '../../model/scenario/command.ts';
+import { isInHistory, type OldLeader } from '../../model/scenario/director.ts';
+import { type CommandHit, findCommandHit } from '../../model/scenario/faultCommands.ts';
+import { groupIds } from '../../model/scenario/processes.ts';
+import type { ServerNode, World } from '../../model/world.ts';
+import type { WorldDraft } from './draft.ts';
+import { findLeaderNode } from './selectors.ts';
+
+/** `nodes` are the processes that the command has acted on. */
+export function noteOldLeaders({ before, world }: WorldDraft, command: Command, nodes: readonly NodeId[]): void {
+  const hit = findCommandHit(command, world.setup);
+  // The writer of a `logs` line hasn't written the commands that lead to it.
+  if (hit === null || isInHistory(before.director, before.script)) return;
+  for (const group of groupIds(before.processes)) {
+    const leaders = leadersOf(before).filter((server) => server.group === group);
+    const leader = findLeaderNode(leaders, before.unplugged);
+    if (!leader || !isHit(leader, hit, nodes, before, world)) continue;
+    const old: OldLeader = { id: leader.id, group, terms: leaders.map(({ raft }) => raft.currentTerm) };
+    const others = world.director.oldLeaders.filter((earlier) => earlier.group !== group);
+    world.director = { ...world.director, oldLeaders: [old, ...others] };
+  }
+}
+
+function isHit(leader: ServerNode, hit: CommandHit, nodes: readonly NodeId[], before: World, after: World): boolean {
+  if (hit !== 'links' && nodes.includes(leader.id)) return true;
+  if (hit === 'servers' || reachesMajority(after, leader)) return false;
+  return reachedVoters(after, leader).length < reachedVoters(before, leader).length;
+}

@@ -1,0 +1,64 @@
+// Homework from before engine 10 keeps its grades, although lines of its lesson mean something else today.
+import { expect, it } from 'vitest';
+import { startGradingEngine } from '../cli/grade/localEngine.ts';
+import { migrateLesson } from '../links/migration.ts';
+import { textRevision } from '../links/studentLink.ts';
+import { ownAssignment } from './assignment.ts';
+import { gradeFiles } from './grade.ts';
+import { handInText, readHandIn } from './handIn.ts';
+
+/** Before engine 10, `partition leader` left every server alone. */
+const LESSON = `raft 1
+await leader
+partition leader
+question Is there a second leader? {
+  choice Yes
+    if count of leaders = 2
+    because The others are a majority.
+  choice No
+    if count of leaders = 1
+    because Each server is alone.
+}
+wait 2s
+reveal
+goal Crash the servers. {
+  reach count of down = 5
+  reach not answered
+  solve call c1 get x
+  solve crash servers
+}
+`;
+
+const engine = await startGradingEngine('lesson');
+
+async function scoreOf(lesson: string, seen: string, version: number, choice: number, moves: string[] = []) {
+  const answers = [{ stop: 1, choice, moves: [] }, ...(moves.length > 0 ? [{ stop: 2, moves }] : [])];
+  const named = { id: null, title: '', revision: textRevision(seen), seed: 1 };
+  const file = { ...JSON.parse(handInText({ name: 'A', lesson: named, answers, code: {} })), engine: version };
+  const read = readHandIn(Buffer.from(JSON.stringify(file)));
+  const { students, notGraded } = await gradeFiles(ownAssignment(lesson)!, [{ file: 'a.json', read }], engine);
+  return students[0]?.score ?? notGraded[0]?.message;
+}
+
+it.each([
+  ['file', LESSON],
+  ['link', migrateLesson(LESSON)],
+])('with the lesson’s %s, each student is graded by the run that they have seen', async (_, lesson) => {
+  expect([await scoreOf(lesson, LESSON, 9, 2), await scoreOf(lesson, LESSON, 9, 1)]).toEqual([1, 0]);
+  expect(await scoreOf(lesson, migrateLesson(LESSON), 10, 2)).toBe(1);
+});
+
+it('a file for today’s meaning gets today’s answer, and doesn’t fit the old link', async () => {
+  expect(await scoreOf(LESSON, LESSON, 10, 1)).toBe(1);
+  expect(await scoreOf(migrateLesson(LESSON), LESSON, 10, 1)).toContain('another version');
+});
+
+it('moves keep their meaning', async () => {
+  const moves = ['@2500 call c1 get x', '@2500.1 crash servers n1'];
+  expect([await scoreOf(LESSON, LESSON, 9, 2, moves), await scoreOf(LESSON, LESSON, 10, 1, moves)]).toEqual([2, 1]);
+});
+
+it('a lesson’s file with a line that is an error today still grades the old files', async () => {
+  const lesson = `${LESSON}stop the leader\n`;
+  expect(await scoreOf(lesson, lesson, 9, 2)).toBe(1);
+});
