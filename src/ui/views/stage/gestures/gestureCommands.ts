@@ -33,9 +33,17 @@ export function dragProposal(wiring: NetworkState, from: NodeId, to: NodeId): Pr
   return { command: { type: 'mend', ...ends(from, to), both: true }, label: t`restore ${from} – ${to}` };
 }
 
-/** A partition with the given processes on one side and everybody else on the other. */
-export function partitionCommand(side: readonly NodeId[]): Command {
-  return { type: 'partition', sides: [side.map(idSelector), [{ kind: 'rest' }]] };
+/**
+ * A partition with the given processes on one side and everybody else on the other. The side with more servers comes
+ * last, because a server that is added later joins the last side.
+ */
+export function partitionCommand({ servers, cards }: StageLayout, side: readonly NodeId[]): Command {
+  const isLarger = servers.filter(({ id }) => side.includes(id)).length * 2 > servers.length;
+  if (!isLarger) return { type: 'partition', sides: [side.map(idSelector), [{ kind: 'rest' }]] };
+  const hosts = [...servers, ...cards.filter(({ kind }) => kind !== 'clerk')];
+  const others = hosts.map(({ id }) => id).filter((id) => !side.includes(id));
+  const sides = others.length > 0 ? [others, side] : [side];
+  return { type: 'partition', sides: sides.map((ids) => ids.map(idSelector)) };
 }
 
 /** Returns the processes whose centre is inside the lasso, servers first. */

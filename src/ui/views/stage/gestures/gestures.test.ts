@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkRule } from '../../../../model/scenario/command.ts';
 import { DEFAULT_SETUP } from '../../../../model/scenario/setup.ts';
+import { printCommand } from '../../../../scenario/printCommand.ts';
 import { layoutStage } from '../layout/layoutStage.ts';
 import {
   dragProposal,
@@ -82,7 +83,7 @@ describe('a lasso', () => {
   });
 
   it('becomes one side of a partition, and everybody else the other', () => {
-    expect(partitionCommand(['n1', 'n2'])).toEqual({
+    expect(partitionCommand(layout, ['n1', 'n2'])).toEqual({
       type: 'partition',
       sides: [
         [
@@ -92,6 +93,14 @@ describe('a lasso', () => {
         [{ kind: 'rest' }],
       ],
     });
+  });
+
+  it.each([
+    ['n1 n2 n3', 'partition n4, n5 | n1, n2, n3'],
+    ['n2 n3 n4 n5 c1', 'partition n1 | n2, n3, n4, n5, c1'],
+    ['n1 n2 n3 n4 n5', 'partition n1, n2, n3, n4, n5'],
+  ])('around %s becomes the last side, which an added server joins', (inside, line) => {
+    expect(printCommand(partitionCommand(layout, inside.split(' ')))).toBe(line);
   });
 });
 

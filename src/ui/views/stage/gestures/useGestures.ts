@@ -77,7 +77,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
     setGesture(IDLE);
   };
   const confirm = () => {
-    if (shown.kind === 'ask') void session.perform(partitionCommand(shown.side));
+    if (layout && shown.kind === 'ask') void session.perform(partitionCommand(layout, shown.side));
     setGesture(IDLE);
   };
 
@@ -174,7 +174,7 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
         const splits = inside.length > 0 && inside.length < everybody;
         // A finger's line is confirmed first, because it may have been meant to scroll.
         const asks = splits && (!isLine(points) || event.pointerType === 'touch');
-        if (splits && !asks) void session.perform(partitionCommand(inside));
+        if (splits && !asks) void session.perform(partitionCommand(layout, inside));
         setGesture(asks ? { kind: 'ask', side: inside, points, at: place(event) } : IDLE);
       }
     },
