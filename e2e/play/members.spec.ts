@@ -96,4 +96,21 @@ test('servers are added from the menus, also after several clients have written'
   await playground.scenarioButton.click();
   await page.getByRole('menuitem', { name: 'Add a server' }).click();
   await expect(playground.node('n7')).toBeVisible();
+
+  await test.step('an earlier split keeps its story and its picture', async () => {
+    await playground.command('until now >= 1300');
+    await playground.pastTick(1300);
+    await playground.tool('Split').click();
+    await playground.command('until now >= 2500');
+    await playground.pastTick(2500);
+    await playground.standsStill();
+    const step = await playground.step();
+    const drawn = await playground.drawn();
+    await playground.command('Add a server to the cluster');
+    await expect(playground.node('n8')).toBeVisible();
+    await expect(playground.story).toHaveText(/^(?:(?!n8).)*You asked to add n8/s);
+    await playground.transport('One step back').click();
+    await playground.atStep(step);
+    await expect.poll(playground.drawn).toEqual(drawn);
+  });
 });

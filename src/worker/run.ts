@@ -37,12 +37,13 @@ import type { Tick } from '../model/base/ids.ts';
 import type { Event } from '../model/event.ts';
 import type { RequestProblem } from '../model/problems/requestProblem.ts';
 import type { Trigger } from '../model/scenario/breakpoint.ts';
-import type { Cursor } from '../model/scenario/scenario.ts';
+import type { Cursor, UserCommand } from '../model/scenario/scenario.ts';
 import type { RunStory } from '../model/story.ts';
 import { type Milestone, milestoneBetween } from '../model/timeline.ts';
 import type { World } from '../model/world.ts';
 import { diff } from '../wire/delta.ts';
 import type { EngineReply, EngineRequest, FrameReply, LoadCursor } from '../wire/protocol.ts';
+import { shownWorld } from './shownWorld.ts';
 
 /** The requests that tools.ts handles. Most visits need none of them, so that file is loaded on first use. */
 const TOOL_REQUESTS = [
@@ -237,7 +238,8 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       }
       case 'before': {
         const { before, after } = replayLastStep(timeline);
-        return { type: 'before', delta: diff(after, before) };
+        const performed = performedCommands(timeline);
+        return { type: 'before', delta: diff(shownWorld(after, performed), shownWorld(before, performed)) };
       }
       case 'notes':
         return { type: 'notes', notes: placeNotes(timeline, request.shownAt) };
@@ -256,7 +258,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
   /** Builds the frame for the cursor's position, with only the changes since the last frame. */
   function frame(timeline: Timeline, reached: boolean, withFingerprint: boolean): FrameReply {
     const { branch, place, source, tick, window, revision } = timeline;
-    const { world } = place;
+    const world = shownWorld(place.world, performedCommands(timeline));
     const lastEpisode = (place.world.step < branch.head.world.step && branch.head.story) || null;
     const story: RunStory = { story: place.story ?? null, episodes: branch.episodes, lastEpisode };
     const fresh = window.total - sent.events;
@@ -271,7 +273,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
       nextAt: nextStepTick(place, branch.userCommands, source),
       nextEvent: lookAhead(timeline),
       reached,
-      fingerprint: withFingerprint ? stateFingerprint(world) : null,
+      fingerprint: withFingerprint ? stateFingerprint(place.world) : null,
       events: latestEvents(window, freshEvents ? EVENT_WINDOW_SIZE : fresh),
       freshEvents,
       milestones: freshMilestones ? list : list.slice(sent.count),
@@ -304,6 +306,9 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
     },
   };
 }
+
+const performedCommands = ({ branch, place }: Timeline): readonly UserCommand[] =>
+  branch.userCommands.slice(0, place.done);
 
 /** Moves a new timeline's cursor to where the run is first shown. Returns false if `more` has interrupted that. */
 function seekFirst(timeline: Timeline, cursor: LoadCursor, more: () => boolean): boolean {

@@ -6,12 +6,10 @@ import { reparse } from '../../scenario/sourceText.ts';
 import type { Session } from '../session/session.ts';
 
 /** Returns what must be the same in both runs. It leaves out references to events, whose numbers can differ. */
-function outcomeOf(world: World, servers: number): string {
+function outcomeOf(world: World): string {
   return JSON.stringify([
     world.now,
-    serversOf(world)
-      .slice(0, servers)
-      .map(({ health, raft, machine }) => [health, raft, machine]),
+    serversOf(world).map(({ health, raft, machine }) => [health, raft, machine]),
     world.bus.map(messageId),
     world.operations,
     world.director.failures.length,
@@ -21,9 +19,9 @@ function outcomeOf(world: World, servers: number): string {
 /** Returns false, and changes nothing, if the spare would change what has happened: a script could count `all` processes, for example. */
 export async function addSpare(session: Session): Promise<boolean> {
   const { scenario } = session.store.getState();
-  const { servers, spares, hiddenSpares } = scenario.setup;
+  const { spares, hiddenSpares } = scenario.setup;
   const setup = { ...scenario.setup, spares: spares + 1, hiddenSpares: Math.min(hiddenSpares, spares) + 1 };
   const read = reparse({ ...scenario, setup });
-  const isSame = (a: World, b: World) => outcomeOf(a, servers + spares) === outcomeOf(b, servers + spares);
+  const isSame = (a: World, b: World) => outcomeOf(a) === outcomeOf(b);
   return read.ok && session.replayAs(read.scenario, isSame);
 }

@@ -1,12 +1,13 @@
 // Actions that add and remove cluster members. The menu asks the engine whether the leader would accept each change.
 
-import type { GroupId } from '../../model/base/ids.ts';
+import type { GroupId, NodeId } from '../../model/base/ids.ts';
 import { hasRunningMajority, leaderOf, membersInUse } from '../../model/raft/group.ts';
 import { memberKindOf } from '../../model/raft/members.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { countStops } from '../../model/scenario/director.ts';
+import { serverIds } from '../../model/scenario/processes.ts';
 import { MAIN_GROUP, SETUP_OPTIONS } from '../../model/scenario/setup.ts';
-import { type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 import { andList, plural } from '../../wording/text/richText.ts';
 import { notify } from '../session/notices.ts';
@@ -164,13 +165,17 @@ export const ADD_SERVER_ACTIONS: readonly Action[] = [
 ];
 
 /** Returns why the run can't get another spare server, or null. */
-function whyNoSpare({ scenario: { setup, script }, continuedFrom, world }: PageState): string | null {
+function whyNoSpare({ scenario: { setup, script }, continuedFrom }: PageState): string | null {
   const [, most] = SETUP_OPTIONS.spares.bounds;
   if (continuedFrom) return t`a run that continues a recording has only the recorded servers`;
   if (countStops(script) > 0) return t`this lesson has no spare server`;
   if (script[0]?.action.do === 'logs') return t`a run that begins with drawn logs has only the drawn servers`;
-  if (setup.spares >= most) return t`a run can get at most ${most} more servers`;
-  return world && whyNoChange(world, MAIN_GROUP);
+  return setup.spares >= most ? t`a run can get at most ${most} more servers` : null;
+}
+
+/** Returns a server that the setup has, but the world shown doesn't, as after a rewind or a refused `add`. */
+function findHiddenSpare({ scenario: { setup }, world }: PageState): NodeId | undefined {
+  return world && setup.hiddenSpares > 0 ? serverIds(setup).find((id) => !nodeOf(world, id)) : undefined;
 }
 
 function addServerAction(id: 'add-server' | 'add-learner', label: Untranslated): Action {
@@ -190,12 +195,17 @@ function addServerAction(id: 'add-server' | 'add-learner', label: Untranslated):
       if (shards > 0) return t(FIXED_GROUPS);
       if (servers === 0) return t`there are no servers`;
       const offer = firstOffer(state);
-      return offer ? offer.unavailable : whyNoSpare(state);
+      if (offer) return offer.unavailable;
+      const noSpare = findHiddenSpare(state) ? null : whyNoSpare(state);
+      return noSpare ?? (state.world && whyNoChange(state.world, MAIN_GROUP));
     },
     run: async (session, state) => {
-      if (!firstOffer(state)) await (await import('./addSpare.ts')).addSpare(session);
-      const offer = firstOffer(session.store.getState());
+      const offer = firstOffer(state);
       if (offer) return session.perform(offer.command);
+      if (!findHiddenSpare(state)) await (await import('./addSpare.ts')).addSpare(session);
+      const spare = findHiddenSpare(session.store.getState());
+      const as = id === 'add-learner' ? 'learner' : 'voter';
+      if (spare) return session.perform({ type: 'add', nodes: [selectorForId(spare)], as });
       notify(session.store, {
         tone: 'info',
         title: t`No server was added`,
