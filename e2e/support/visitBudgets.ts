@@ -5,10 +5,10 @@ export const MOMENT = '#v=1&p=first-election';
 
 const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Language, number>][] = [
   ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
-  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 505, 'zh-Hans': 571 }],
-  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 511, 'zh-Hans': 577 }],
-  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 598, 'zh-Hans': 675 }],
-  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 713, 'zh-Hans': 803 }],
+  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 510, 'zh-Hans': 576 }],
+  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 516, 'zh-Hans': 582 }],
+  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 603, 'zh-Hans': 680 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 719, 'zh-Hans': 808 }],
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */

@@ -1,6 +1,7 @@
 // Grades the files of a class against the lecturer's assignment. The page and the shell both use this.
 
-import { migrateMoves, replaysExactly } from '../links/migration.ts';
+import { migrateMoves } from '../links/migration.ts';
+import { ENGINE_VERSION, LAST_MIGRATED_ENGINE } from '../model/base/version.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
@@ -166,7 +167,7 @@ export async function gradeFiles(
     const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
     const remarks = [
       ...aboutVersion,
-      ...(haveMovesFailed && !replaysExactly(handIn.engine)
+      ...(haveMovesFailed && ![ENGINE_VERSION, LAST_MIGRATED_ENGINE].includes(handIn.engine)
         ? [t`The moves are from another version of Raft Playground, so their replay may differ.`]
         : []),
       ...marks.flatMap((mark, i) => {

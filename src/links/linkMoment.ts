@@ -1,7 +1,7 @@
 // Checks whether a run has reached the moment that a link names.
 
 import type { StepIndex, Tick } from '../model/base/ids.ts';
-import { ENGINE_VERSION } from '../model/base/version.ts';
+import { ENGINE_VERSION, FIRST_ENGINE } from '../model/base/version.ts';
 import type { MissedMoment, MomentDifference } from '../model/problems/linkProblem.ts';
 import type { Link } from './link.ts';
 
@@ -13,9 +13,6 @@ export interface ReachedPosition {
   readonly nextAt: Tick;
   readonly fingerprint: string | null;
 }
-
-/** The engine version of the first release. A link without a version is hand-written, and counts as version 1. */
-export const FIRST_ENGINE = 2;
 
 /** Returns how and why the reached moment differs from the link's, or null if they match. */
 export function findLinkMismatch(link: Link, reached: ReachedPosition): MissedMoment | null {

@@ -2,7 +2,7 @@
 // then, and each becomes a line that spells its old meaning out. docs/reference/upgrading.md lists them.
 
 import type { Process } from '../model/base/ids.ts';
-import { ENGINE_VERSION } from '../model/base/version.ts';
+import { needsMigration } from '../model/base/version.ts';
 import type { Command, Selector, SelectorList } from '../model/scenario/command.ts';
 import { baseSelector, commandSelections, hasRest, isOneProcess, isShare } from '../model/scenario/commandTargets.ts';
 import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
@@ -17,17 +17,7 @@ import { printSelection } from '../scenario/printValues.ts';
 import { type Phrase, setupCounts } from '../scenario/reader.ts';
 import { applyEdits, type Edit } from '../scenario/sourceText.ts';
 import { type Link, textOfLink } from './link.ts';
-import { FIRST_ENGINE } from './linkMoment.ts';
 import { withFormerRevision } from './studentLink.ts';
-
-/** The first engine with today's meanings. */
-const EXPLICIT_ENGINE = 10;
-
-/** A link without a version is hand-written, and means what its lines mean today. */
-export const needsMigration = (engine: number): boolean => engine >= FIRST_ENGINE && engine < EXPLICIT_ENGINE;
-
-/** Whether moves that were made with this engine give the same run today. Engine 9 differs only in what is migrated. */
-export const replaysExactly = (engine: number): boolean => engine === ENGINE_VERSION || engine === EXPLICIT_ENGINE - 1;
 
 /** The link must have gone through `upgradeLink`. No built-in text needs a rewrite, so a preset keeps its id. */
 export function migrateLink(link: Link): Link {

@@ -75,12 +75,8 @@ function setCut(
   const pairs = directions(from, to, command.both);
   if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, (rule) => withCut(rule, command.type === 'cut'));
-  return { nodes: listKnown(scope, [...from, ...to]) };
+  return { nodes: [...new Set([...from, ...to])] };
 }
-
-/** Returns each id once, and none of a hidden spare, so that adding a server doesn't change earlier events. */
-const listKnown = (scope: SelectorScope, ids: readonly NodeId[]): readonly NodeId[] =>
-  withoutHiddenSpares(scope, [...new Set(ids)], (id) => id);
 
 /** A literal, not a spread, so that all rules have one shape in V8. Every message reads a rule. */
 const withCut = ({ latency, loss, duplicate }: LinkRule, cut: boolean): CopyOf<LinkRule> => ({
@@ -117,7 +113,7 @@ function changeLinkSettings(
   const pairs = directions(from, to, command.both);
   if (pairs.length === 0) return { ignored: { code: 'no-link-matches' } };
   change(draft, pairs, edit);
-  return { nodes: listKnown(scope, [...from, ...to]) };
+  return { nodes: [...new Set([...from, ...to])] };
 }
 
 /** Cuts all links between sides and mends those within a side. A clerk on no side reaches everyone. */
@@ -139,12 +135,12 @@ function applyPartition(
     }
   }
   draft.world.links = links;
-  return { nodes: listKnown(scope, sides.flat()) };
+  return { nodes: sides.flat() };
 }
 
 /** Returns null if a partition makes just the sides that it lists, and several of them. */
 export function findPartitionCaveat(scope: SelectorScope, written: readonly SelectorList[]): PartitionCaveat | null {
-  const sides = resolvePartitionSides(scope, written).map((side) => listKnown(scope, side));
+  const sides = resolvePartitionSides(scope, written).map((side) => withoutHiddenSpares(scope, side, (id) => id));
   if (sides.filter((side) => side.length > 0).length < 2) return { kind: 'no-cut' };
   const nodes = sides[written.length];
   if (nodes) return { kind: 'no-side', nodes };

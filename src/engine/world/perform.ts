@@ -17,6 +17,7 @@ import {
 } from '../../model/scenario/command.ts';
 import { resolveVariables } from '../../model/scenario/commandTargets.ts';
 import { countStops, isGoalOpen, openPuzzle, stopScript } from '../../model/scenario/director.ts';
+import { withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import { type ClerkNode, type Node, nodeOf, type ServerNode, type World } from '../../model/world.ts';
 import { recordCause } from '../base/eventRecorder.ts';
@@ -108,7 +109,9 @@ export function performInDraft(draft: WorldDraft, command: Command, line: number
       line,
     });
   } else {
-    nodes.push(...outcome.nodes);
+    // Adding a server mustn't change earlier events, so a hidden spare is listed only if it's the only one.
+    const known = withoutHiddenSpares(draft.world, outcome.nodes, (id) => id);
+    nodes.push(...(known.length > 0 ? known : outcome.nodes));
     noteOldLeaders(draft, command, nodes);
   }
   if (draft.world.labrpc && BREAKS_CALLS.includes(command.type)) failUnanswerableCalls(draft);

@@ -6,5 +6,14 @@
  */
 export const ENGINE_VERSION = 10;
 
+/** The engine version of the first release. A link without a version is hand-written, and counts as version 1. */
+export const FIRST_ENGINE = 2;
+
+/** The last engine in which some lines had other meanings. That is its only difference from engine 10. */
+export const LAST_MIGRATED_ENGINE = 9;
+
+/** Whether a text from this engine needs `links/migration.ts`. A hand-written link means what its lines mean today. */
+export const needsMigration = (engine: number): boolean => engine >= FIRST_ENGINE && engine <= LAST_MIGRATED_ENGINE;
+
 /** The version of the set of fields that a link's state fingerprint covers (engine/base/stateFingerprint.ts). */
 export const FINGERPRINT_VERSION = 1;

@@ -14,12 +14,11 @@ import {
 } from '../../links/link.ts';
 import { findLinkMismatch } from '../../links/linkMoment.ts';
 import { isCurrentLink, type LinkedTexts, upgradeLink } from '../../links/linkTarget.ts';
-import { migrateLink } from '../../links/migration.ts';
 import { linkChecksum } from '../../links/packing.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
-import { ENGINE_VERSION } from '../../model/base/version.ts';
+import { ENGINE_VERSION, needsMigration } from '../../model/base/version.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { type LinkProblem, mayBeNewer } from '../../model/problems/linkProblem.ts';
 import { countStops } from '../../model/scenario/director.ts';
@@ -139,6 +138,11 @@ const linkError = (problem: LinkProblem): LinkError => ({
   offersReload: mayBeNewer(problem),
 });
 
+const NOT_LOADED: LinkError = {
+  message: () => t`Its scenario couldn’t be loaded. Check your connection, and reload the page.`,
+  text: null,
+};
+
 type OwnVisit = Pick<Visit, 'futures' | 'shared' | 'texts'>;
 
 /** The fragment that `goToOwnRun` has asked the browser for, until it opens. */
@@ -170,15 +174,11 @@ export async function openLink(
   if (!decoded.ok) return linkError(decoded.error);
   const { preset } = decoded.link;
   const linked = isCurrentLink(decoded.link) ? {} : await loadLinkedTexts();
-  if (linked === null) {
-    return {
-      message: () => t`Its scenario couldn’t be loaded. Check your connection, and reload the page.`,
-      text: null,
-    };
-  }
+  if (linked === null) return NOT_LOADED;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkError(target.error);
-  const link = migrateLink(target.link);
+  const link = await withMigration(target.link);
+  if (link === null) return NOT_LOADED;
   const read = scenarioOfLink(
     isBuiltInLectureLink(decoded.link) ? { ...link, text: withLectureMark(link.text) } : link,
   );
@@ -294,6 +294,13 @@ function loadLinkedTexts(): Promise<LinkedTexts | null> {
     ({ LINKED_TEXTS }) => LINKED_TEXTS,
     () => null,
   );
+}
+
+/** Loads the migration, which only old links need, and applies it. Returns null if the download fails. */
+async function withMigration(link: Link): Promise<Link | null> {
+  if (!needsMigration(link.engine) || link.text === '') return link;
+  const migration = await import('../../links/migration.ts').catch(() => null);
+  return migration?.migrateLink(link) ?? null;
 }
 
 /** Returns the scenario in a link, or null if the link is invalid. */

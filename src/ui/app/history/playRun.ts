@@ -2,7 +2,6 @@
 // not lead to that run, because the user may have left it with Back.
 
 import { decodeLink, encodeLink, textOfLink } from '../../../links/link.ts';
-import { migrateLink } from '../../../links/migration.ts';
 import { linkChecksum } from '../../../links/packing.ts';
 import { parse } from '../../../scenario/parse.ts';
 import { t } from '../../../translations/translate.ts';
@@ -43,16 +42,17 @@ export function watchReplacedRuns(): void {
 
 function scenarioTextIn(link: string | null): string {
   const decoded = decodeLink(link ?? '');
-  return decoded.ok ? textOfLink(migrateLink(decoded.link)) : '';
+  return decoded.ok ? textOfLink(decoded.link) : '';
 }
 
 /** Backs up a run that has lines by hand, unless it's a received link's unchanged run, or the new run continues it. */
 function keepIfReplaced({ link, shared }: PlayRun, newLink: string | null): void {
   const text = scenarioTextIn(link);
   const isContinued = `${scenarioTextIn(newLink)}\n`.startsWith(`${text.trimEnd()}\n`);
-  if (link === null || isContinued || shared?.checksum === linkChecksum(text)) return;
+  if (link === null || text === '' || isContinued || shared?.checksum === linkChecksum(text)) return;
   const read = parse(text);
-  if (!read.ok || read.scenario.userCommands.length + (read.scenario.annotations?.length ?? 0) === 0) return;
+  // The run of an earlier release may parse only after its migration.
+  if (read.ok && read.scenario.userCommands.length + (read.scenario.annotations?.length ?? 0) === 0) return;
   addBackups([{ of: REPLACED_RUN_KEY, text: link }]);
   notify(pageStore, {
     tone: 'info',

@@ -1,5 +1,6 @@
 // Stores the reader's first try at each question and goal of a test or a lecturer's lesson, so that a reload can't take it back.
 import * as v from 'valibot';
+import { LAST_MIGRATED_ENGINE } from '../../../model/base/version.ts';
 import { readSaved, updateSaved } from './saved.ts';
 import { arrayOrEmpty, objectOrEmpty } from './savedFormat.ts';
 import { STORAGE_KEYS } from './storage.ts';
@@ -52,7 +53,4 @@ export function mergeAttempts(older: readonly unknown[], newer: readonly unknown
   return [...older.filter((item) => !replaced.has(item)), ...merged];
 }
 
-/** The last engine whose tries don't name it. */
-const UNNAMED_ENGINE = 9;
-
-export const engineOfTry = ({ engine = UNNAMED_ENGINE }: FirstTry): number => engine;
+export const engineOfTry = ({ engine = LAST_MIGRATED_ENGINE }: FirstTry): number => engine;
