@@ -19,6 +19,7 @@ it.each([
   ['cut n1, n2 <> rest', 'cut n1, n2 <> servers'],
   ['crash all', 'crash all, clerks'],
   ['crash servers n1', 'crash servers, n1'],
+  ['crash n1 servers; pause n2 followers', 'crash n1, servers; pause n2, followers'],
   ['call clients put x 1', 'call c1 put x 1'],
   ['stop the leader', 'stop "the leader"'],
   ['if leader majority { heal }', 'if leader n1, n2 { heal }  # was: leader majority'],

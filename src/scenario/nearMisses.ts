@@ -68,6 +68,7 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(election|heartbeat)[ _-]?(?:timeout|interval) (\d.*)`, '$1 $2'],
   [phrase`(?:enable )?(pre-?vote|check-?quorum|read-?index|lease-reads)(?: true)?`, '$1 on'],
   [phrase`(?:disable|no) (pre-?vote|check-?quorum|read-?index|lease-reads|no-?op)`, '$1 off'],
+  [phrase`snapshot[ -](?:every|after) (\d+) entries`, 'snapshot-every $1'],
   // servers
   [phrase`leader (?:= ?|is )?(n\d+)`, ([, server], { part }) => (part === 'setup' ? elect(server) : null)],
   [
@@ -77,7 +78,7 @@ const STATEMENTS: readonly Rewrite[] = [
   [phrase`(?:make|elect) ((?:[ns]|node|server)\d+|[A-G]|\$\w+)(?: as)?(?: leader)?`, ([, server]) => elect(server)],
   [phrase`(SERVER) (crash|restart|pause|resume|timeout)(?:e?s)?`, '$2 $1'],
   [phrase`(?:(SERVER) times out|(?:time out|(?:start )?election(?: on)?) (SERVER))`, 'timeout $1$2'],
-  [phrase`start (n\d+|down)`, 'restart $1'],
+  [phrase`start (n\d+|down|old leader)`, 'restart $1'],
   [phrase`start (?:all|down) (?:servers|nodes)`, 'restart down'],
   [phrase`stop (?:the )?(workload|nemesis)`, '$1 off'],
   [phrase`stop (.+)`, 'crash $1'],
@@ -139,7 +140,9 @@ const STATEMENTS: readonly Rewrite[] = [
 const CONDITIONS: readonly Rewrite[] = [
   [phrase`(?:(?:another|different) leader|leader change[sd]|new leader (?:is )?elected)`, 'new leader'],
   [phrase`(?:all )?logs (?:are )?(?:match|equal|converged?|consistent|identical|(?:the )?same|in sync)`, 'logs agree'],
-  [phrase`members ?= ?(.+)`, 'voters = $1'],
+  [phrase`members ?= ?(\D.*)`, 'voters = $1'],
+  [phrase`(?:members|voters) ?= ?(\d+)`, 'count of voters = $1'],
+  [phrase`all (\w+s\.\w+ ?[<>!=].*)`, '$1'],
   [phrase`leader (?:= ?|is )?none`, 'no leader'],
   [phrase`leader (?:(?:is )?elected|exists|!= ?none)`, 'leader'],
   [phrase`leader (?:is )?not (?:in )?(.+)`, 'leader != $1'],
@@ -164,7 +167,7 @@ const CONDITIONS: readonly Rewrite[] = [
   [phrase`(\w+) ?!?=.+`, ([whole, key = '']) => (isKey(key) ? `value ${whole}` : null)],
   [phrase`value (\w+) ?!= ?(\S+(?: on SERVER)?)`, 'not value $1=$2'],
   [phrase`no value (\w+) (on .+)`, 'value $1=none $2'],
-  [phrase`(value|committed) (\w+) (\w+(?: on .+)?)`, '$1 $2=$3'],
+  [phrase`(value|committed) (?!on )(\w+) (\w+(?: on .+)?)`, '$1 $2=$3'],
   [phrase`(value \w+ ?= ?\S+)`, '$1 on leader'],
   [phrase`(value .+) (?:at|in) (.+)`, '$1 on $2'],
   [phrase`(value .+) everywhere`, '$1 on servers'],

@@ -12,7 +12,7 @@ const ADJECTIVES: readonly string[] = ['up', 'down', 'connected', 'disconnected'
 
 /** Whether `word` adds nothing before `next`. Before an id of another kind, as in `followers c1`, a noun is a selector. */
 export function isNounBefore(word: string, next: string): boolean {
-  if (word === 'all') return isNoun(next) || ADJECTIVES.includes(next) || next === 'leaders';
+  if (word === 'all') return isNoun(next) || ADJECTIVES.includes(next) || /^leaders?$/.test(next);
   if (word === 'server' && next === 'leader') return true;
   if (next.startsWith('$')) return isNoun(word);
   if (/^[ns]\d+$/.test(next)) return SERVER_NOUN.test(word);
@@ -21,14 +21,16 @@ export function isNounBefore(word: string, next: string): boolean {
 }
 
 /**
- * Says what `next` is after the selector `word`. `up followers` is unclear: with the noun it has all followers, and
- * without it the leader.
+ * Says what `next` is after a selector. `word` is its kind, or its id. `up followers` is unclear: with the noun it has
+ * all followers, and without it the leader.
  */
 export function judgeNounAfter(word: string, next: string): 'noun' | 'selector' | 'unclear' {
-  if (word.endsWith('leader')) return next === 'server' ? 'noun' : 'selector';
-  if (!ADJECTIVES.includes(word)) return 'selector';
-  if (/^servers?$/.test(next)) return 'noun';
-  return SERVER_NOUN.test(next) || WORKER_NOUN.test(next) ? 'unclear' : 'selector';
+  const isAdjective = ADJECTIVES.includes(word);
+  const isServer = /^[ns]\d+$/.test(word);
+  if (/^servers?$/.test(next))
+    return isAdjective || isServer || SERVER_NOUN.test(word) || /leaders?$/.test(word) ? 'noun' : 'selector';
+  if (isAdjective && WORKER_NOUN.test(next)) return 'unclear';
+  return (isAdjective || isServer) && SERVER_NOUN.test(next) ? 'unclear' : 'selector';
 }
 
 /** Whether the servers and the value of a `start` read like a restart, as in `start all servers`. */

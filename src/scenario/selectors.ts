@@ -81,7 +81,8 @@ export function readSelector(reader: Reader): Selector {
   const first = peek(reader);
   const selector = readBareSelector(reader);
   const noun = peek(reader);
-  const word = selector.kind === 'any' ? selector.of.kind : selector.kind;
+  const inner = selector.kind === 'any' ? selector.of : selector;
+  const word = inner.kind === 'id' ? inner.id : inner.kind;
   const role = judgeNounAfter(word, noun.text);
   if (noun.kind !== 'word' || role === 'selector') return selector;
   recordPhrase(reader, first, { kind: 'joined' });

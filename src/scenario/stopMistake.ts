@@ -7,11 +7,11 @@ import { valueTokenAt } from './tokens.ts';
 
 /** The words that people write for a server, besides our selectors. A lesson's text usually begins with a capital. */
 const NOUN =
-  /^((node|replica|peer|machine|candidate)s?|primary|master|every(one|body)|cluster|(node|server|client|[SN])\d+)$/;
+  /^((node|replica|peer|machine|candidate)s?|primary|master|every(one|body|thing)|cluster|(node|server|client|[SN])\d+)$/;
 
 /** The words that can stand around them. */
 const FILLER =
-  /^(the|an?|one|two|three|four|five|both|each|every|and|of|for|seconds?|random|(an)?other|current|remaining|more|old|new|again|now)$/;
+  /^(the|an?|one|two|three|four|five|both|half|each|every|and|of|for|seconds?|random|(an)?other|current|remaining|more|old|new|again|now)$/;
 
 const isSelector = (word: string): boolean =>
   !FILLER.test(word) && (/^\d+$/.test(word) || isSelectorStart(valueTokenAt(word, 0, () => false)));
@@ -26,6 +26,11 @@ export function findStopMistake(text: string): SyntaxProblem | null {
   const others = words.filter((word) => !isServer(word));
   const isSelection =
     others.length < words.length && others.every((word) => FILLER.test(word) || parseTime(word) !== null);
-  // The typed words aren't a selection, so the message gives an example.
-  return isSelection ? { code: 'stop-of-server', found: 'leader' } : null;
+  if (!isSelection) return null;
+  // The typed words don't parse after `crash`, so the message gives an example with their noun.
+  const noun = words.findLast((word) => /^[a-z]+$/.test(word) && isSelector(word) && word !== 'any') ?? 'n1';
+  return {
+    code: 'stop-of-server',
+    found: /^(follower|server|voter|learner|client|worker)$/.test(noun) ? `any ${noun}` : noun,
+  };
 }

@@ -16,7 +16,15 @@ type NodeCommand = Extract<Command, { readonly nodes: SelectorList }>;
 type LinkCommand = Extract<Command, { readonly from: SelectorList }>;
 
 /** These select other servers as the roles change. */
-const ROLES: readonly Selector['kind'][] = ['leader', 'new leader', 'leaders', 'followers', 'majority', 'minority'];
+const ROLES: readonly Selector['kind'][] = [
+  'leader',
+  'old leader',
+  'new leader',
+  'leaders',
+  'followers',
+  'majority',
+  'minority',
+];
 
 /** A server that is drawn by its health, as in `any down`, is chosen on purpose. */
 const HEALTH_WORDS: readonly Selector['kind'][] = ['up', 'down', 'connected', 'disconnected', 'name'];

@@ -29,6 +29,7 @@ export interface Calls {
 
 /** Applies the rules that need only the moment at which a check has passed. */
 export function judgePassedCheck(condition: Condition, world: World, calls: Calls): Vacuity | null {
+  if (world.director.oldLeaders.length === 0 && needsOldLeader(condition)) return { code: 'no-old-leader' };
   switch (condition.kind) {
     case 'answer':
       return isDraw(condition.clerk) ? null : findEarlierAnswer(world, condition.clerk, calls);
@@ -36,8 +37,6 @@ export function judgePassedCheck(condition: Condition, world: World, calls: Call
       return findChangeNotBegun(world, calls);
     case 'leader':
       return condition.nodes ? null : findLeaderWithoutMajority(world);
-    case 'new leader':
-      return world.director.oldLeaders.length === 0 ? { code: 'no-old-leader' } : null;
     case 'not':
       return condition.condition.kind === 'leader' ? findRemainingLeader(world, condition.condition.nodes ?? []) : null;
     case 'linearizable':
@@ -47,6 +46,13 @@ export function judgePassedCheck(condition: Condition, world: World, calls: Call
     default:
       return null;
   }
+}
+
+/** Whether a condition, or a part of one, means something only after a command has hit a leader. */
+function needsOldLeader(tree: unknown): boolean {
+  if (typeof tree !== 'object' || tree === null) return false;
+  const { kind } = tree as { kind?: string };
+  return kind === 'old leader' || kind === 'new leader' || Object.values(tree).some(needsOldLeader);
 }
 
 /** The judged answer came before the client's latest `call` line, and the client still waits. */

@@ -77,6 +77,8 @@ it.each([
   ['crash servers, n1', 'n1 n2 n3 n4 n5'],
   ['crash follower n3', 'n3'],
   ['crash leader server', 'n2'],
+  ['crash all leader servers', 'n2'],
+  ['crash n1 n3 servers', 'n1 n3'],
   ['crash n1 n2', 'n1 n2'],
   ['crash leader c1', 'n2 c1'],
   ['crash followers c1', 'n1 n3 n4 n5 c1'],
@@ -240,10 +242,13 @@ describe('the new leader', () => {
     expect([judge(world, 'leader n2').holds, judge(world, 'new leader').holds]).toEqual([true, false]);
   });
 
-  it('is any leader if no command has hit one, with a warning', () => {
-    const { ok, vacuousChecks } = runWatchedTrial(scenarioOf('await new leader'), { until: null });
-    expect([ok, vacuousChecks[0]?.vacuity.code]).toEqual([true, 'no-old-leader']);
-  });
+  it.each(['await new leader', 'expect leader != old leader'])(
+    '%s passes with a warning if no command has hit one',
+    (line) => {
+      const { ok, vacuousChecks } = runWatchedTrial(scenarioOf(line), { until: null });
+      expect([ok, vacuousChecks[0]?.vacuity.code]).toEqual([true, 'no-old-leader']);
+    },
+  );
 
   const fault = fc.constantFrom(
     'crash leader',

@@ -22,7 +22,7 @@ export type Vacuity = CodedUnion<{
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };
   'still-leader': JudgedLeader;
-  /** `new leader` has accepted any leader, because no command has hit one. */
+  /** The check is about the old or the new leader, although no command has hit a leader. */
   'no-old-leader': NoValues;
   /**
    * `isWaiting`: the client has a request whose answer would count. `hasWorkload`: a workload sends such requests.

@@ -40,6 +40,9 @@ crash nodes n1 and n2 ⇒ crash servers n1, n2
 kill all followers ⇒ crash all followers
 crash leader and a follower ⇒ crash leader, any follower
 partition leader and one follower from the rest ⇒ partition leader, any 1 follower | rest
+start old leader ⇒ restart old leader
+expect members = 5 ⇒ expect count of voters = 5
+expect all followers.term = 1 ⇒ expect followers.term = 1
 kill 2 nodes ⇒ crash any 2 up
 disconnect a server ⇒ disconnect any connected
 stop the leader ⇒ crash leader
@@ -113,6 +116,9 @@ partition n1, n2 | n2, rest ⇒ "cut n1 <> n3, n4, n5"
 expect leader in majority ⇒ "expect leader n1, n2, n3"
 expect leader majority ⇒ "expect leader n1, n2, n3"
 await leader.term > any follower.term ⇒ "await leader.currentTerm > n1.currentTerm"
+crash n1 n3 followers ⇒ “n3” and “followers” are two selectors
+stop both followers ⇒ "crash followers"
+stop another follower ⇒ "crash any follower"
 crash majority followers ⇒ “majority” and “followers” are two selectors
 sleep 2; wiat 5 ⇒ “wait 2s”
 duplicate heartbeats from n1 to n2 ⇒ “link n1 > n2 duplicate 100%”

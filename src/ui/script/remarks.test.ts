@@ -39,6 +39,7 @@ it.each([
   ['clock leader 10% / wait 2s / clock leader 100%', 'the fault of n2', 'clock old leader 100%'],
   ['disk leader lying / partition leader / wait 1s / disk leader reliable', 'fault of n2', 'disk old leader reliable'],
   ['disk servers 500 / wait 100 / disk servers reliable', 'the fault of', 'disk servers 0'],
+  ['crash leader / await leader / disk servers 5 / restart old leader', 'the fault of n2', 'restart down'],
   ['apply n1 500 / apply leader 0', 'the fault of n1', 'apply n1 0'],
   [`${WRITTEN} / crash n3 / recover n3`, 'a majority is running', 'restart n3'],
   [`${WRITTEN} / pause n3 / wait 1s / recover n3`, 'a majority is running', 'resume n3'],

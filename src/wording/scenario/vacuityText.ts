@@ -61,10 +61,9 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     }
     case 'no-old-leader': {
       const naming = verbatim`let old = leader`;
-      const line = verbatim`${action.do} leader != $old${printLimit(action)}`;
       return sentences(
-        t`No command has hit a leader, so this accepts any leader.`,
-        t`To compare with an earlier one, put “${naming}” above, and write “${line}”.`,
+        t`No command has hit a leader, so there is no old leader, and any leader is new.`,
+        t`To mean an earlier leader, put “${naming}” above, and use “$old”.`,
       );
     }
     case 'no-answers': {
