@@ -1,5 +1,7 @@
 // Saved work: from an earlier release, in two tabs, and in a file.
+
 import type { Page } from '@playwright/test';
+import { ENGINE_VERSION } from '../../src/model/base/version.ts';
 import {
   DRAFT,
   QUESTION_LINKS_1_0,
@@ -81,7 +83,8 @@ test('a file takes Play’s run and the questions of release 1.0.0 to another br
   }
   async function expectCopiedQuestion(): Promise<void> {
     await openForm();
-    await expect(button('Copy link')).toHaveAttribute('value', new URL(QUESTION_LINKS_1_0.question, page.url()).href);
+    const link = QUESTION_LINKS_1_0.question.replace('e=9', `e=${ENGINE_VERSION}`);
+    await expect(button('Copy link')).toHaveAttribute('value', new URL(link, page.url()).href);
     await page.keyboard.press('Escape');
   }
   async function expectUnfinishedQuestion(): Promise<void> {

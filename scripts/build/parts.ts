@@ -48,6 +48,7 @@ export const SHARED_FILES: Readonly<Record<string, readonly string[]>> = {
     'model/raft/invariants.ts',
     'model/raft/quorum.ts',
     'model/scenario/breakpoint.ts',
+    'model/scenario/commandTargets.ts',
     'model/scenario/oneClick.ts',
     'model/scenario/processes.ts',
     'model/scenario/shownPart.ts',

@@ -177,7 +177,8 @@ export async function openLink(
   if (linked === null) return NOT_LOADED;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkError(target.error);
-  const link = await withMigration(target.link);
+  const isOld = needsMigration(target.link.engine) && target.link.text !== '';
+  const link = isOld ? await withMigration(target.link) : target.link;
   if (link === null) return NOT_LOADED;
   const read = scenarioOfLink(
     isBuiltInLectureLink(decoded.link) ? { ...link, text: withLectureMark(link.text) } : link,
@@ -298,7 +299,6 @@ function loadLinkedTexts(): Promise<LinkedTexts | null> {
 
 /** Loads the migration, which only old links need, and applies it. Returns null if the download fails. */
 async function withMigration(link: Link): Promise<Link | null> {
-  if (!needsMigration(link.engine) || link.text === '') return link;
   const migration = await import('../../links/migration.ts').catch(() => null);
   return migration?.migrateLink(link) ?? null;
 }
