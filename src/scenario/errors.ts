@@ -127,7 +127,7 @@ export interface MissingProcess {
 }
 
 type LessonError =
-  | { code: 'lone-show' | 'timed-show' }
+  | { code: 'lone-show' | 'timed-show' | 'stop-of-fault' }
   | { code: 'no-question' | 'no-reveal' | 'lone-about' | 'about-twice' | 'no-right-choice' | 'no-reach' | 'no-solve' }
   | {
       code:

@@ -20,6 +20,8 @@ const isSelector = (word: string): boolean =>
 export function findStopMistake(text: string): SyntaxProblem | null {
   const command = /^(?:the )?(workload|nemesis)$/.exec(text)?.[1];
   if (command) return { code: 'stop-of-command', found: command };
+  if (/^(the )?(partition(ing)?|cuts?|loss|dropping|delay(s|ing)?|faults?)( messages)?$/.test(text))
+    return { code: 'stop-of-fault' };
   const words = text.split(/[\s,]+/);
   if (words.every(isSelector)) return { code: 'stop-of-server', found: text };
   const isServer = (word: string): boolean => isSelector(word) || NOUN.test(word);

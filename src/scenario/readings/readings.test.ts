@@ -117,6 +117,7 @@ expect leader in majority ⇒ "expect leader n1, n2, n3"
 expect leader majority ⇒ "expect leader n1, n2, n3"
 await leader.term > any follower.term ⇒ "await leader.currentTerm > n1.currentTerm"
 crash n1 n3 followers ⇒ “n3” and “followers” are two selectors
+stop dropping ⇒ "heal" + "link all loss 0%"
 stop both followers ⇒ "crash followers"
 stop another follower ⇒ "crash any follower"
 crash majority followers ⇒ “majority” and “followers” are two selectors

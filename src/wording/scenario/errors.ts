@@ -209,6 +209,8 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
     t`A stop halts the lesson and shows a text. To stop a server, write "crash ${found}" or "pause ${found}".`,
   'stop-of-command': ({ found }) =>
     t`A stop halts the lesson and shows a text. To end the ${found}, write "${found} off".`,
+  'stop-of-fault': () =>
+    t`A stop halts the lesson and shows a text. To end cuts and partitions, write "heal". To end a loss, write "link all loss 0%".`,
   'empty-text': ({ text }) => t(EMPTY_TEXTS[text]),
   'many-words': ({ most: max, count }) =>
     t`This text has ${count} words. Use at most ${max}, so that it can be read at a glance.`,
