@@ -43,6 +43,10 @@ partition leader and one follower from the rest ⇒ partition leader, any 1 foll
 start old leader ⇒ restart old leader
 expect members = 5 ⇒ expect count of voters = 5
 expect all followers.term = 1 ⇒ expect followers.term = 1
+delay s1 s3 500ms ⇒ link n1 <> n3 latency 500ms
+drop 30% of messages ⇒ link all loss 30%
+drop leader 30% ⇒ link leader <> all loss 30%
+expect s4 is learner ⇒ expect n4.role = learner
 kill 2 nodes ⇒ crash any 2 up
 disconnect a server ⇒ disconnect any connected
 stop the leader ⇒ crash leader
