@@ -144,7 +144,7 @@ const CONDITIONS: readonly Rewrite[] = [
   [phrase`(?:(?:another|different) leader|leader change[sd]|new leader (?:is )?elected)`, 'new leader'],
   [phrase`(?:all )?logs (?:are )?(?:match|equal|converged?|consistent|identical|(?:the )?same|in sync)`, 'logs agree'],
   [phrase`members ?= ?(\D.*)`, 'voters = $1'],
-  [phrase`(?:members|voters)(?: ?= ?| )(\d{1,2})`, 'count of voters = $1'],
+  [phrase`members(?: ?= ?| )(\d{1,2})`, 'count of voters = $1'],
   [phrase`all (\w+s\.\w+ ?[<>!=].*)`, '$1'],
   [phrase`leader (?:= ?|is )?none`, 'no leader'],
   [phrase`leader (?:(?:is )?elected|exists|!= ?none)`, 'leader'],
