@@ -32,6 +32,7 @@ const MODULES = {
   recorder: () => import('./recorder.ts'),
   anyLanguage: () => import('./anyLanguage.ts'),
   labs: () => import('./labs.ts'),
+  exercises: () => import('./exercises.ts'),
   mapreduce: () => import('./mapreduce.ts'),
 };
 

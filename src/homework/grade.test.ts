@@ -22,6 +22,7 @@ import { EXERCISES_LESSON, readHandIn } from './handIn.ts';
 import { LESSON, LESSON_TEXT, RIGHT_ANSWERS, studentFile, VERSION_1_FILE } from './homework.fixture.ts';
 import { solutionMoves } from './marks.ts';
 import { FILES_OF_RELEASE_1_0, RELEASED_FILE, RELEASED_QUESTIONS } from './releasedQuestions.fixture.ts';
+import { WRONG_RULES } from './rules.fixture.ts';
 
 const OWN: Assignment = { kind: 'lesson', scenario: LESSON };
 
@@ -423,10 +424,16 @@ describe('built-in homework', () => {
     expect(await student(file, builtInAssignment('electionQuorum'))).toMatchObject({ results: [result], remarks });
   });
 
-  it('runs the lab tests on code that only knows the cases', async () => {
-    const adoptTerm = 'return server.currentTerm === 2 && term > 2;';
-    const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code: { adoptTerm } });
-    const { results, remarks } = (await student(file, builtInAssignment('adoptTerm'))) ?? {};
+  it.each(WRONG_RULES)('gives no point for a wrong $rule that passes its cases', async ({ rule, code, call }) => {
+    const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code: { [rule]: code } });
+    const remarks = [`${rule}: The code is wrong for ${call}.`];
+    expect(await student(file, builtInAssignment(rule))).toMatchObject({ results: ['wrong'], remarks });
+  });
+
+  it('runs the lab tests on code that only knows the small inputs', async () => {
+    const applyOnce = 'return request <= last || request > 12;';
+    const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code: { applyOnce } });
+    const { results, remarks } = (await student(file, builtInAssignment('applyOnce'))) ?? {};
     expect([results, remarks]).toEqual([['wrong'], [expect.stringMatching(/lab test .* failed on seed 1/)]]);
   });
 });

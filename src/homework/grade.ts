@@ -17,7 +17,8 @@ import {
 } from './assignment.ts';
 import { type HandInFile, type Submitter, submittersOf } from './classFiles.ts';
 import type { HandIn, HandInLesson } from './handIn.ts';
-import { type GradingEngine, GradingError, type Mark, markAnswer, markExercise, solutionMoves } from './marks.ts';
+import { markExercise } from './markExercise.ts';
+import { type GradingEngine, GradingError, type Mark, markAnswer, solutionMoves } from './marks.ts';
 
 /** A question, goal or exercise. Each is one column of the table, and worth one point. */
 export interface Task {

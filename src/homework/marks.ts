@@ -1,11 +1,6 @@
-// Judges one student's work: each question and goal by a replay of the lesson, each exercise by its tests.
+// Judges one student's questions and goals by a replay of the lesson.
 
-import { EXERCISE_SEEDS, type Exercise } from '../content/exercises/exercises.ts';
-import { firstFailedCase } from '../content/exercises/failedCase.ts';
-import { ruleStatements } from '../content/exercises/ownRules.ts';
-import { LAB_TIMEOUT_MS, labScenario } from '../content/labs/labScenario.ts';
-import { findLab } from '../content/labs/labs.ts';
-import { MAX_RULE_CODE_CHARS, type RuleCallResult, type UserRuleId } from '../model/raft/userRule.ts';
+import type { RuleCallResult, UserRuleId } from '../model/raft/userRule.ts';
 import { withoutLinesByHand } from '../model/scenario/byHand.ts';
 import { countStops } from '../model/scenario/director.ts';
 import type { Scenario, UserCommand } from '../model/scenario/scenario.ts';
@@ -15,8 +10,8 @@ import { t } from '../translations/translate.ts';
 import type { TrialReply } from '../wire/protocol.ts';
 import type { HandInAnswer } from './handIn.ts';
 
-/** The real time that one replay, or one run of a lab test, may take. */
-const REPLAY_LIMIT_MS = 20_000;
+/** The real time that one replay, one run of a lab test, or one check of a rule may take. */
+export const REPLAY_LIMIT_MS = 20_000;
 
 /** The page runs these in a worker, and the shell in its own thread. A string result is an error message. */
 export interface GradingEngine {
@@ -43,12 +38,12 @@ export interface Mark {
 
 const markOf = (isRight: boolean): Mark => ({ result: isRight ? 'right' : 'wrong' });
 
-function orThrow<T extends object>(reply: T | string): T {
+export function orThrow<T extends object>(reply: T | string): T {
   if (typeof reply === 'string') throw new GradingError(reply);
   return reply;
 }
 
-const tooSlow = (): GradingError =>
+export const tooSlow = (): GradingError =>
   new GradingError(t`A replay took more than ${REPLAY_LIMIT_MS / 1000} seconds, so it was stopped.`);
 
 /** Returns the moves that the lesson's own solutions make. Throws if the lesson fails with them. */
@@ -114,25 +109,4 @@ export async function markAnswer(
   if (own.kind !== 'not-allowed') return { result: 'wrong', remark: t`The moves don’t reach the goal.` };
   const move = moves[own.move]?.slice(0, 60) ?? '';
   return { result: 'wrong', remark: t`The goal doesn’t allow the move “${move}”.` };
-}
-
-/** Runs the same cases and lab tests as the exercise's page. All other rules are the paper's. */
-export async function markExercise(engine: GradingEngine, exercise: Exercise, code: string): Promise<Mark> {
-  const { rule, cases, labs } = exercise;
-  if (code.trim() === '') return { result: 'skipped' };
-  if (code.length > MAX_RULE_CODE_CHARS)
-    return { result: 'wrong', remark: t`The code has more than ${MAX_RULE_CODE_CHARS} characters.` };
-  const calls = cases.map(({ args }) => args);
-  if (firstFailedCase(exercise, orThrow(await engine.callRule(rule, code, calls)))) return markOf(false);
-  for (const lab of labs.flatMap((id) => findLab(id) ?? [])) {
-    for (const seed of EXERCISE_SEEDS) {
-      const test = labScenario(lab, seed);
-      const script = [...ruleStatements({ [rule]: code }), ...test.script];
-      const run = orThrow(await engine.trial({ ...test, script }, REPLAY_LIMIT_MS));
-      const isInTime = run.endedAt <= (lab.longest ?? LAB_TIMEOUT_MS);
-      if (!run.ok || !isInTime) return { result: 'wrong', remark: t`The lab test ${lab.name} failed on seed ${seed}.` };
-      if (!run.ended) throw tooSlow();
-    }
-  }
-  return markOf(true);
 }

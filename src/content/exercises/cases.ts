@@ -1,10 +1,14 @@
 // Builds the test cases of the exercises: a rule's arguments, in the form that users' code receives, and the expected result.
 import type { Untranslated } from '../../translations/translate.ts';
 
-/** A test case: the arguments of a rule and the expected result. `why` is shown if the result differs. */
-export interface ExerciseCase {
+/** The arguments of a rule, and its right result. Where several indexes are right, `returns` has their range. */
+export interface RuleInput {
   readonly args: readonly unknown[];
-  readonly returns: unknown;
+  readonly returns: boolean | number | null | { readonly min: number; readonly max: number };
+}
+
+/** An input that was chosen for a reason. `why` is shown if the result is wrong. */
+export interface ExerciseCase extends RuleInput {
   readonly why: Untranslated;
 }
 
@@ -14,6 +18,7 @@ export function log(...terms: readonly number[]) {
 }
 
 export const SERVER = { currentTerm: 2, votedFor: null, role: 'follower', commitIndex: 0, log: log() };
+export const LEADER = { ...SERVER, votedFor: 'n1', role: 'leader' };
 
 export function voteCase(server: object, request: object, returns: boolean, why: Untranslated): ExerciseCase {
   const asked = { term: 2, candidateId: 'n2', lastLogIndex: 0, lastLogTerm: 0, ...request };
@@ -29,7 +34,7 @@ export function countVoteCase(
 ): ExerciseCase {
   return {
     args: [
-      { ...SERVER, role },
+      { ...SERVER, votedFor: 'n1', role },
       { term: electionTerm, electionTerm, voteGranted },
     ],
     returns,

@@ -8,6 +8,7 @@ import {
   conflictCase,
   countVoteCase,
   type ExerciseCase,
+  LEADER,
   log,
   SERVER,
   snapshotCase,
@@ -22,7 +23,7 @@ export interface Exercise {
   /** Hints, which the page shows one at a time. */
   readonly hints: readonly Untranslated[];
   readonly solution: string;
-  /** Test cases. They run before the lab tests, because their failures are easier to understand. */
+  /** Test cases. They run before the small inputs and the lab tests, because they explain their failures. */
   readonly cases: readonly ExerciseCase[];
   /** The lab tests that need this rule, by their ids. */
   readonly labs: readonly string[];
@@ -66,13 +67,13 @@ export const EXERCISES: readonly Exercise[] = [
     cases: [
       { args: [SERVER, 3], returns: true, why: later`Term 3 has begun, so term 2 is over.` },
       {
-        args: [{ ...SERVER, role: 'leader' }, 5],
+        args: [LEADER, 5],
         returns: true,
         why: later`It was cut off and has missed terms 3 and 4. Every later term counts, also for a leader.`,
       },
       { args: [SERVER, 1], returns: false, why: later`The message is from an old term. Terms never go back.` },
       {
-        args: [{ ...SERVER, role: 'leader' }, 2],
+        args: [LEADER, 2],
         returns: false,
         why: later`It’s in this term already. A leader would step down at the first answer of a follower.`,
       },
@@ -125,8 +126,8 @@ return request.lastLogIndex >= lastIndex;`,
         later`The candidate’s log is longer, but its last entry is from an older term.`,
       ),
       voteCase(
-        { log: log(1, 1, 1) },
-        { lastLogIndex: 2, lastLogTerm: 2 },
+        { currentTerm: 3, log: log(1, 1, 1) },
+        { term: 3, lastLogIndex: 2, lastLogTerm: 2 },
         true,
         later`The candidate’s log is shorter, but its last entry is from a newer term.`,
       ),
@@ -317,9 +318,9 @@ return sorted[Math.floor(stored.length / 2)];`,
     ],
     solution: 'return entryTerm === server.currentTerm;',
     cases: [
-      { args: [{ ...SERVER, role: 'leader' }, 2], returns: true, why: later`The entry is from the leader’s own term.` },
+      { args: [{ ...LEADER, log: log(1, 2) }, 2], returns: true, why: later`The entry is from the leader’s own term.` },
       {
-        args: [{ ...SERVER, role: 'leader' }, 1],
+        args: [{ ...LEADER, log: log(1, 2) }, 1],
         returns: false,
         why: later`The entry is from an old term. A server without it can still become the leader, and replace it.`,
       },

@@ -1,6 +1,6 @@
 // Scenarios in which the servers use code that the user has written.
 
-import type { UserRules } from '../../model/raft/userRule.ts';
+import type { UserRuleId } from '../../model/raft/userRule.ts';
 import type { Scenario, Statement } from '../../model/scenario/scenario.ts';
 import { userRulesIn } from '../../model/scenario/walkScript.ts';
 import { FOR_STUDENTS_LINE, isForStudents } from '../../scenario/forStudents.ts';
@@ -8,19 +8,22 @@ import { print } from '../../scenario/print.ts';
 import { reparse } from '../../scenario/sourceText.ts';
 import { builtInScenario } from '../builtInScenario.ts';
 
+/** The user's code by rule. Null gives a line that keeps the paper's rule. */
+export type RuleLines = Readonly<Partial<Record<UserRuleId, string | null>>>;
+
 /** Returns the script lines that put the user's rules in place of the paper's. */
-export function ruleStatements(own: UserRules): Statement[] {
+export function ruleStatements(own: RuleLines): Statement[] {
   return Object.entries(own).map(
     ([rule, code]): Statement => ({
       line: 0,
       when: null,
-      action: { do: 'command', command: { type: 'rule', rule: rule as keyof UserRules, code } },
+      action: { do: 'command', command: { type: 'rule', rule: rule as UserRuleId, code } },
     }),
   );
 }
 
 /** Adds the user's rules to the start of a scenario's script, and parses the new text to update line numbers. */
-export function withOwnRules(scenario: Scenario, own: UserRules): Scenario {
+export function withOwnRules(scenario: Scenario, own: RuleLines): Scenario {
   const rules = ruleStatements(own);
   if (rules.length === 0) return scenario;
   const start = scenario.script[0]?.action.do === 'logs' ? 1 : 0;
@@ -58,6 +61,6 @@ end
 `;
 
 /** Returns a demo scenario that uses the user's rules, for sharing. */
-export function ownRaftDemo(own: UserRules): Scenario {
+export function ownRaftDemo(own: RuleLines): Scenario {
   return withOwnRules(builtInScenario(DEMO), own);
 }

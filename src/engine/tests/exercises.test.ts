@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bySuite, LONG, longUnless } from '../../../scripts/suites.ts';
 import { demoScenarioFor } from '../../content/exercises/demos.ts';
 import { EXERCISES, paperRule } from '../../content/exercises/exercises.ts';
-import { firstFailedCase } from '../../content/exercises/failedCase.ts';
+import { firstFailedCase, formatCall, wrongAnswerText } from '../../content/exercises/failedCase.ts';
 import { withOwnRules } from '../../content/exercises/ownRules.ts';
 import { findLab } from '../../content/labs/labs.ts';
 import type { CallRule, UserRuleId } from '../../model/raft/userRule.ts';
@@ -34,8 +34,7 @@ afterAll(() => setUserRuleRunner(null));
 it('writes each call the way one would say it', () => {
   for (const { rule, cases } of EXERCISES) {
     for (const one of cases) {
-      const failure = firstFailedCase({ rule, cases: [one] }, [{ ok: true, value: 'wrong' }]);
-      const call = failure && 'call' in failure ? failure.call : '';
+      const call = formatCall(rule, one);
       expect(call).toMatch(/^\w+\(.*\)$/);
       expect(call).not.toMatch(/–|undefined|terms \d+(?![\d,])/);
     }
@@ -48,6 +47,16 @@ const WRONG: Readonly<Partial<Record<UserRuleId, readonly (readonly [code: strin
     ['return servers / 2;', /returned 2.5/],
     ['return Math.ceil(servers / 2);', /only half/],
     ['Math.floor(servers / 2) + 1;', /Is a “return” missing/],
+    ['function half(n) {\n  return n >> 1;\n}\nhalf(servers) + 1;', /Is a “return” missing/],
+    [
+      'function half(n) {\n  return n >> 1;\n}\nif (servers > 9) {\n  return half(servers) + 1;\n}',
+      /Is a “return” missing/,
+    ],
+    ['function electionQuorum(servers) {\n  return (servers >> 1) + 1;\n}', /Write only the lines between/],
+    ['// Mine\nfunction majority(n) {\n  if (n) {\n    return (n >> 1) + 1;\n  }\n}', /Write only the lines between/],
+    ['const electionQuorum = (servers) => (servers >> 1) + 1;', /Write only the lines between/],
+    ['console.log(servers);', /can’t print here.*throw JSON.stringify/],
+    ['throw JSON.stringify({ servers });', /\{"servers":5\}/],
   ],
   adoptTerm: [
     ['return term >= server.currentTerm;', /already/],
@@ -113,10 +122,13 @@ const WRONG: Readonly<Partial<Record<UserRuleId, readonly (readonly [code: strin
 const tried = (rule: UserRuleId, code: string) => {
   const exercise = EXERCISES.find((one) => one.rule === rule);
   if (!exercise) throw new Error(rule);
-  return firstFailedCase(
-    exercise,
+  const failure = firstFailedCase(
+    exercise.cases,
     exercise.cases.map(({ args }) => call(rule, code, args)),
   );
+  if (!failure) return null;
+  const { input, result } = failure;
+  return result.ok ? wrongAnswerText(code, input, result.value) : exerciseFailureText(result.fault, result.line);
 };
 
 it('are twelve, and the other rules have code, too', () => {
@@ -124,7 +136,7 @@ it('are twelve, and the other rules have code, too', () => {
   for (const rule of USER_RULE_IDS) {
     const cases = paperRule(rule)?.cases ?? [];
     const results = cases.map(({ args }) => call(rule, paperRule(rule)?.solution ?? '', args));
-    expect(firstFailedCase({ rule, cases }, results)).toBeNull();
+    expect(firstFailedCase(cases, results)).toBeNull();
     expect(results.length).toBeGreaterThan(0);
   }
   for (const { labs } of USER_RULE_IDS.flatMap((rule) => paperRule(rule) ?? []))
@@ -173,10 +185,7 @@ describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
   );
 
   it.each(WRONG[rule] ?? [])('tells the writer of %s what is wrong', (code, message) => {
-    const mistake = tried(rule, code);
-    expect(mistake && 'fault' in mistake ? exerciseFailureText(mistake.fault, mistake.line) : mistake?.message).toMatch(
-      message,
-    );
+    expect(tried(rule, code)).toMatch(message);
   });
 });
 

@@ -5,13 +5,19 @@ import { missingInputText } from '../jobs/missingInput.ts';
 import { sentences } from '../text/richText.ts';
 import { formatterByCode } from '../text/textsByCode.ts';
 
+/** QuickJS's error message for `console.log`. */
+const NO_CONSOLE = /^'console' is not defined$/;
+
 /** The message includes `line` if it is given. Only errors that the code throws have a line. */
 export function codeFaultText(fault: CodeFault, line: number | null = null): string {
   switch (fault.code) {
     case 'thrown': {
       const message = fault.said.replace(/\.+$/, ''); // Some error messages already end with a full stop.
       const error = fault.name === null ? message : `${fault.name}: ${message}`;
-      return line === null ? t`${error}.` : t`${error} (line ${line}).`;
+      return sentences(
+        line === null ? t`${error}.` : t`${error} (line ${line}).`,
+        NO_CONSOLE.test(fault.said) && t`Code can’t print here. To see a value, write “throw JSON.stringify(value)”.`,
+      );
     }
     case 'ends-early':
       return line === null

@@ -14,6 +14,12 @@ export interface SavedExercises {
   readonly passed: CodeByRule;
 }
 
+/** Adds what isn't part of the user's work, and so never comes from a file. */
+export interface CheckedExercises extends SavedExercises {
+  /** The passed code that this browser has found right on all small inputs. Older releases didn't try those. */
+  readonly checked: CodeByRule;
+}
+
 const codesIn = (value: unknown): CodeByRule =>
   Object.fromEntries(
     Object.entries(objectOrEmpty(value)).filter((one): one is [string, string] => typeof one[1] === 'string'),
@@ -30,11 +36,17 @@ export function parseSavedExercises({ open, code, passed }: SavedFields): SavedE
 
 export const readExercises = (): SavedExercises => parseSavedExercises(readSaved(STORAGE_KEYS.exercises));
 
+export function readCheckedExercises(): CheckedExercises {
+  const saved = readSaved(STORAGE_KEYS.exercises);
+  return { ...parseSavedExercises(saved), checked: codesIn(saved.checked) };
+}
+
 /** Saves the code of the given rules, and keeps the code of all other rules. */
-export function saveExercises({ open, code, passed }: Partial<SavedExercises>): void {
+export function saveExercises({ open, code, passed, checked }: Partial<CheckedExercises>): void {
   updateSaved(STORAGE_KEYS.exercises, (saved) => ({
     open: open ?? saved.open ?? parseSavedExercises(saved).open,
     code: { ...objectOrEmpty(saved.code), ...code },
     passed: { ...objectOrEmpty(saved.passed), ...passed },
+    ...(checked && { checked: { ...objectOrEmpty(saved.checked), ...checked } }),
   }));
 }

@@ -1,9 +1,11 @@
 // The Build page: twelve exercises. In each, the user writes one Raft rule, and the lab tests run it.
 
-import { Check } from 'lucide-react';
-import { useMemo } from 'react';
+import { Check, TriangleAlert } from 'lucide-react';
+import { useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import { EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
 import { ownRaftDemo } from '../../../content/exercises/ownRules.ts';
+import type { UserRuleId } from '../../../model/raft/userRule.ts';
 import { t } from '../../../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../../../wording/rules/ruleTitles.ts';
 import { usePageTitle } from '../../announcer/pageTitle.ts';
@@ -17,11 +19,11 @@ import { CopyButton } from '../../widgets/CopyButton.tsx';
 import { ExerciseCluster } from './ExerciseCluster.tsx';
 import { ExerciseOutcome } from './ExerciseOutcome.tsx';
 import { RuleEditor } from './RuleEditor.tsx';
+import { checkPassedRules, finishedRules, isFinished, isUnchecked, type LostTick, lostTicksStore } from './ticks.ts';
 import {
-  isFinished,
+  explainLostTick,
   openExercise,
   saveRuleCode,
-  selectFinishedCount,
   showHint,
   stopTests,
   testAllRules,
@@ -42,29 +44,43 @@ export default function Build() {
   );
 }
 
+/** Returns a function that says why an exercise's current code has lost its tick, if it has. */
+function useLostTicks(): (rule: UserRuleId) => LostTick | undefined {
+  const work = useExerciseWork((all) => all);
+  const lost = useStore(lostTicksStore);
+  return (rule) => (isUnchecked(work, rule) && lost[rule]?.code === work.passed[rule] ? lost[rule] : undefined);
+}
+
 /** Lists all exercises and the user's progress. */
 function Exercises() {
-  const open = useExerciseWork((work) => work.open);
-  const finished = useExerciseWork(selectFinishedCount);
-  const hasCode = useExerciseWork((work) => Object.keys(work.code).length > 0);
-  const finishedIds = useExerciseWork((work) =>
-    EXERCISES.map(({ rule }) => (isFinished(work, rule) ? rule : '')).join(),
-  );
+  const work = useExerciseWork((all) => all);
+  const findLostTick = useLostTicks();
+  const rules = EXERCISES.map(({ rule }) => rule);
+  const finished = rules.filter((rule) => isFinished(work, rule)).length;
+  const unchecked = rules.filter((rule) => isUnchecked(work, rule));
+  const lost = unchecked.filter(findLostTick).length;
+  const uncheckedCode = unchecked.map((rule) => `${rule} ${work.passed[rule]}`).join('\n');
+  useEffect(() => {
+    if (uncheckedCode !== '') checkPassedRules();
+  }, [uncheckedCode]);
   return (
     <nav className="exercises" aria-label={t`Exercises`}>
       <h2>{t`Write your own Raft`}</h2>
       <p className="faint">
-        {finished === 0
-          ? t`Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.`
-          : t`${finished} of ${EXERCISES.length} finished`}
+        {unchecked.length > lost
+          ? t`Checking your saved code…`
+          : finished + lost === 0
+            ? t`Raft makes twelve decisions. Write them in JavaScript, and the lab tests run your code.`
+            : t`${finished} of ${EXERCISES.length} finished`}
       </p>
+      {lost > 0 && <p>{t`A marked exercise has lost its tick. Open it to see why.`}</p>}
       <ol>
         {EXERCISES.map(({ rule }) => (
           <li key={rule}>
             <button
               type="button"
               className="menu-item"
-              aria-current={rule === open ? 'step' : undefined}
+              aria-current={rule === work.open ? 'step' : undefined}
               onClick={() => {
                 openExercise(rule);
                 // On a phone, the exercise is below the list, so scroll to the exercise.
@@ -72,13 +88,14 @@ function Exercises() {
               }}
             >
               <span>{t(OWN_RULE_TITLES[rule])}</span>
-              {finishedIds.includes(rule) && <Check aria-label={t`Finished`} />}
+              {isFinished(work, rule) && <Check aria-label={t`Finished`} />}
+              {findLostTick(rule) && <TriangleAlert className="exercise-lost" aria-label={t`Failed`} />}
             </button>
           </li>
         ))}
       </ol>
       {finished === EXERCISES.length && <Finished />}
-      {hasCode && (
+      {Object.keys(work.code).length > 0 && (
         <p>
           <TextButton onClick={() => openDialog('work')}>{t`Save or load your work…`}</TextButton>
           <br />
@@ -91,12 +108,15 @@ function Exercises() {
 
 /** Shown when all exercises are finished: buttons to test all rules together and to share them. */
 function Finished() {
-  const passed = useExerciseWork((work) => work.passed);
+  const work = useExerciseWork((all) => all);
   return (
     <div className="exercises-done">
       <p>{t`You’ve written your own Raft.`}</p>
       <Button onClick={() => void testAllRules()}>{t`Run all Raft tests`}</Button>
-      <CopyButton label={t`Copy a link to it`} text={() => urlWithFragment(linkToStart(ownRaftDemo(passed)))} />
+      <CopyButton
+        label={t`Copy a link to it`}
+        text={() => urlWithFragment(linkToStart(ownRaftDemo(finishedRules(work))))}
+      />
     </div>
   );
 }
@@ -106,7 +126,13 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
   const title = t(OWN_RULE_TITLES[rule]);
   usePageTitle(title);
   const code = useExerciseWork((work) => work.code)[rule] ?? '';
-  const verdict = useExerciseWork((work) => work.verdict);
+  const tested = useExerciseWork((work) => work.verdict);
+  const hasTick = useExerciseWork((work) => isFinished(work, rule));
+  const lostTick = useLostTicks()(rule);
+  const verdict = useMemo(
+    () => tested ?? (lostTick ? explainLostTick(rule, lostTick) : null),
+    [tested, lostTick, rule],
+  );
   const isRunning = verdict?.kind === 'running';
   const next = EXERCISES[EXERCISES.indexOf(exercise) + 1];
   const problem = useMemo(
@@ -139,7 +165,9 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
         <HintButton exercise={exercise} />
       </div>
       <ExerciseOutcome verdict={verdict}>
-        {next && <Button onClick={() => openExercise(next.rule)}>{t`Next exercise`}</Button>}
+        {next && hasTick && verdict && !isRunning && (
+          <Button onClick={() => openExercise(next.rule)}>{t`Next exercise`}</Button>
+        )}
       </ExerciseOutcome>
       <Hints exercise={exercise} />
     </section>

@@ -13,7 +13,7 @@ const OWN = later`With your code`;
 
 const NOTES: Readonly<Partial<Record<PreviewVerdict['code'], Untranslated>>> = {
   paper: later`Run the tests, and these servers use your code.`,
-  unseen: later`The mistake makes no difference in this run. It would matter in a rarer run.`,
+  unseen: later`The tests have found a mistake, but it makes no difference in this run.`,
 };
 
 export function ExerciseCluster({ exercise }: { readonly exercise: Exercise }) {

@@ -6,7 +6,6 @@ import { useAnnouncement } from '../../announcer/announce.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
 import type { ExerciseResult } from './work.ts';
 
-/** `children` are shown only after the tests have passed. */
 export function ExerciseOutcome({
   verdict,
   children,
@@ -33,7 +32,7 @@ export function ExerciseOutcome({
         // biome-ignore lint/security/noBlankTarget: it's this page, and only with its opener does it know that the user has written this code
         <a href={verdict.run} target="_blank" rel="opener">{t`Show me the run`}</a>
       )}
-      {verdict?.kind === 'passed' && children}
+      {children}
     </div>
   );
 }

@@ -2,31 +2,30 @@
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { EXERCISE_SEEDS, EXERCISES, type Exercise } from '../../../content/exercises/exercises.ts';
-import { firstFailedCase } from '../../../content/exercises/failedCase.ts';
-import { withOwnRules } from '../../../content/exercises/ownRules.ts';
+import type { Exercise } from '../../../content/exercises/exercises.ts';
+import { type FailedCase, formatCall, wrongAnswerText } from '../../../content/exercises/failedCase.ts';
 import type { Lab } from '../../../content/labs/lab.ts';
-import { labScenario } from '../../../content/labs/labScenario.ts';
 import { findLab, LABS } from '../../../content/labs/labs.ts';
+import { checkRule } from '../../../homework/checkRule.ts';
 import { isSyntaxError } from '../../../model/problems/codeFault.ts';
-import { USER_RULE_IDS, type UserRuleId, type UserRules } from '../../../model/raft/userRule.ts';
-import type { Scenario } from '../../../model/scenario/scenario.ts';
+import type { UserRuleId, UserRules } from '../../../model/raft/userRule.ts';
 import { t } from '../../../translations/translate.ts';
 import { cannotRunText, exerciseFailureText } from '../../../wording/problems/codeFault.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { backgroundEngine } from '../../app/pageSession.ts';
 import { allowCode } from '../../session/ownCode.ts';
-import { type LabFailure, labFailureOf, labFailureText } from '../../sideRuns/labResults.ts';
-import { readExercises, saveExercises } from '../../store/saved/exercises.ts';
+import { type CheckedExercises, readCheckedExercises, saveExercises } from '../../store/saved/exercises.ts';
 import { STORAGE_KEYS, watchStorageKey } from '../../store/saved/storage.ts';
 import { pageStore } from '../../store/store.ts';
+import { type FailedLabRun, type LabOptions, runLabs } from './labRuns.ts';
 import { previewCorrectCode, previewPaperRule, previewWrongCode } from './preview.ts';
+import { finishedRules, type LostTick } from './ticks.ts';
 
 const MORE_SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
 /**
  * The result of testing the user's code. `call`: the call that gave a wrong answer. `line`: the line of the error, from 1.
- * `run`: a link to the moment at which the run failed. `scenario`: the scenario of that run.
+ * `run`: a link to the moment at which the run failed.
  */
 export type ExerciseResult =
   | { readonly kind: 'running'; readonly text: string }
@@ -37,33 +36,29 @@ export type ExerciseResult =
       readonly call: string | null;
       readonly line: number | null;
       readonly run: string | null;
-      readonly scenario: Scenario | null;
     };
 
-interface Work {
-  readonly open: UserRuleId;
-  readonly code: UserRules;
-  readonly passed: UserRules;
+interface Work extends CheckedExercises {
   /** The number of hints shown for each exercise. A number above the count of hints also shows the solution. */
   readonly hints: Readonly<Partial<Record<UserRuleId, number>>>;
   readonly verdict: ExerciseResult | null;
 }
 
-const workStore = createStore<Work>()(() => ({ ...readExercises(), hints: {}, verdict: null }));
+const workStore = createStore<Work>()(() => ({ ...readCheckedExercises(), hints: {}, verdict: null }));
 
 export const useExerciseWork = <T>(selector: (work: Work) => T): T => useStore(workStore, selector);
 
-const FAILED = { kind: 'failed', call: null, line: null, run: null, scenario: null } as const;
+const FAILED = { kind: 'failed', call: null, line: null, run: null } as const;
 
 /** Incremented to cancel the running tests. */
 let testRunId = 0;
 
 // This tab, another tab or a loaded file can change the saved code. A change clears the test result.
 watchStorageKey(STORAGE_KEYS.exercises, () => {
-  const { code, passed } = readExercises();
+  const { code, passed, checked } = readCheckedExercises();
   const { open, code: before } = workStore.getState();
   if (code[open] !== before[open]) stopTests();
-  workStore.setState({ code, passed });
+  workStore.setState({ code, passed, checked });
 });
 
 // A finished result is in the old language, so it is cleared. Running tests continue in the new language.
@@ -110,43 +105,71 @@ function beginTests(): TestRun {
   return { isCurrent, report: (verdict) => void (isCurrent() && workStore.setState({ verdict })) };
 }
 
-/** Returns the rules whose current code has passed. Older code is left out, because the user can no longer see it. */
-const finishedRules = (work: Work): UserRules =>
-  Object.fromEntries(USER_RULE_IDS.flatMap((id) => (isFinished(work, id) ? [[id, work.passed[id]]] : [])));
+function explainFailedCase(rule: UserRuleId, code: string, { input, result }: FailedCase): ExerciseResult {
+  const call = formatCall(rule, input);
+  if (result.ok) return { ...FAILED, text: wrongAnswerText(code, input, result.value), call };
+  const { fault, line } = result;
+  return { ...FAILED, text: exerciseFailureText(fault, line), line, call: isSyntaxError(fault) ? null : call };
+}
 
-/** Runs an exercise's test cases, then its lab tests with all finished rules, and updates the preview. */
+export function explainLostTick(rule: UserRuleId, { code, failure }: LostTick): ExerciseResult {
+  if (typeof failure === 'string')
+    return { ...FAILED, text: sentences(t`This code has passed before, but couldn’t be checked again.`, failure) };
+  const result = explainFailedCase(rule, code, failure);
+  return {
+    ...result,
+    text: sentences(t`This code has lost its tick, because the tests now try more inputs.`, result.text),
+  };
+}
+
+const explainFailedLab = ({ text, run }: FailedLabRun): ExerciseResult => ({ ...FAILED, text, run });
+
+const findLabs = (ids: readonly string[]): Lab[] => ids.flatMap((id) => findLab(id) ?? []);
+
+function testInLabs(
+  { isCurrent, report }: TestRun,
+  labs: readonly Lab[],
+  own: UserRules,
+  options: LabOptions = {},
+): Promise<FailedLabRun | null> {
+  allowCode(...Object.values(own));
+  const showProgress = (text: string) => report({ kind: 'running', text });
+  return runLabs({ trial: backgroundEngine.trial, isCurrent, showProgress }, labs, own, options);
+}
+
+/** Checks an exercise's code, then runs its lab tests with all finished rules, and updates the preview. */
 export async function testExercise(exercise: Exercise): Promise<void> {
   const { rule, cases } = exercise;
   const code = (workStore.getState().code[rule] ?? '').trimEnd();
   const tests = beginTests();
   tests.report({ kind: 'running', text: t`Running your code…` });
-  const called = await backgroundEngine.callRule(
-    rule,
-    code,
-    cases.map(({ args }) => args),
-  );
+  const mistake = await checkRule(backgroundEngine, exercise, code, tests.isCurrent);
   if (!tests.isCurrent()) return;
-  if (typeof called === 'string') return tests.report({ ...FAILED, text: called });
-  const mistake = firstFailedCase(exercise, called);
-  if (mistake && 'fault' in mistake) {
-    void previewPaperRule(exercise); // The preview may still show earlier code.
-    return tests.report({ ...FAILED, text: exerciseFailureText(mistake.fault, mistake.line), line: mistake.line });
-  }
+  if (typeof mistake === 'string') return tests.report({ ...FAILED, text: mistake });
   if (mistake) {
-    void previewWrongCode(exercise, code, null);
-    return tests.report({ ...FAILED, text: mistake.message, call: mistake.call });
+    // Code that throws has no run to show, but the preview may still show earlier code.
+    void (mistake.result.ok ? previewWrongCode(exercise, code, null) : previewPaperRule(exercise));
+    return tests.report(explainFailedCase(rule, code, mistake));
   }
+  const labs = findLabs(exercise.labs);
   const own = { ...finishedRules(workStore.getState()), [rule]: code };
-  const labs = exercise.labs.flatMap((id) => findLab(id) ?? []);
-  const failure = await runLabs(labs, own, tests);
+  const together = await testInLabs(tests, labs, own, { tested: rule });
+  // Another exercise's mistake doesn't cost this one its tick, as it doesn't in the grader.
+  const alone = together?.culprits.length ? await testInLabs(tests, labs, { [rule]: code }) : together;
   if (!tests.isCurrent()) return;
-  if (failure?.scenario) void previewWrongCode(exercise, code, failure.scenario);
-  if (failure) return tests.report(failure);
+  if (alone) {
+    void previewWrongCode(exercise, code, alone.scenario);
+    return tests.report(explainFailedLab(alone));
+  }
   void previewCorrectCode(exercise, code);
-  saveExercises({ passed: { [rule]: code } });
+  saveExercises({ passed: { [rule]: code }, checked: { [rule]: code } });
+  if (together)
+    return tests.report(
+      explainFailedLab({ ...together, text: sentences(t`This exercise is finished.`, together.text) }),
+    );
   tests.report({
     kind: 'passed',
-    text: t`Your code passes ${count(cases.length, 'case')} and ${count(labs.length, 'lab test')}.`,
+    text: t`Your code passes ${count(cases.length, 'case')}, all small inputs and ${count(labs.length, 'lab test')}.`,
   });
 }
 
@@ -154,8 +177,9 @@ export async function testExercise(exercise: Exercise): Promise<void> {
 export async function testAllRules(): Promise<void> {
   const tests = beginTests();
   const labs = LABS.filter(({ suite }) => suite.startsWith('Raft'));
-  const failure = await runLabs(labs, finishedRules(workStore.getState()), tests);
-  tests.report(failure ?? { kind: 'passed', text: t`Your Raft passes all ${labs.length} Raft tests of the labs.` });
+  const failure = await testInLabs(tests, labs, finishedRules(workStore.getState()));
+  const passed = t`Your Raft passes all ${labs.length} Raft tests of the labs.`;
+  tests.report(failure ? explainFailedLab(failure) : { kind: 'passed', text: passed });
 }
 
 /** Runs the lab tests of one rule on ten seeds, before the user applies `code` to a cluster. */
@@ -165,46 +189,11 @@ export async function testRule(
   code: string,
 ): Promise<void> {
   const tests = beginTests();
-  const needed = labs.flatMap((id) => findLab(id) ?? []);
-  const failure = await runLabs(needed, { ...own, [rule]: code }, tests, MORE_SEEDS);
-  tests.report(failure ?? { kind: 'passed', text: t`${needed.map(({ name }) => name).join(', ')}: all runs passed.` });
+  const needed = findLabs(labs);
+  const failure = await testInLabs(tests, needed, { ...own, [rule]: code }, { tested: rule, seeds: MORE_SEEDS });
+  const passed = t`${needed.map(({ name }) => name).join(', ')}: all runs passed.`;
+  tests.report(failure ? explainFailedLab(failure) : { kind: 'passed', text: passed });
 }
-
-/** Returns the shortest failing run of the first test that fails; null if all tests pass. */
-async function runLabs(
-  labs: readonly Lab[],
-  own: UserRules,
-  { isCurrent, report }: TestRun,
-  seeds = EXERCISE_SEEDS,
-): Promise<Extract<ExerciseResult, { kind: 'failed' }> | null> {
-  allowCode(...Object.values(own));
-  for (const lab of labs) {
-    let shortest: { readonly failure: LabFailure; readonly steps: number; readonly scenario: Scenario } | null = null;
-    for (const seed of seeds) {
-      report({ kind: 'running', text: t`Running the lab test ${lab.name} on seed ${seed} of ${seeds.length}…` });
-      const scenario = withOwnRules(labScenario(lab, seed), own);
-      const reply = await backgroundEngine.trial(scenario);
-      if (!isCurrent()) return null;
-      const failure = labFailureOf(scenario, reply, lab.longest);
-      const steps = typeof reply === 'string' ? 0 : reply.steps;
-      if (failure && (!shortest || steps < shortest.steps)) shortest = { failure, steps, scenario };
-    }
-    if (shortest) {
-      const { seed, link } = shortest.failure;
-      const text = sentences(t`The lab test ${lab.name} failed on seed ${seed}.`, labFailureText(shortest.failure));
-      return { ...FAILED, text, run: link, scenario: shortest.scenario };
-    }
-  }
-  return null;
-}
-
-/** Returns the number of finished exercises. */
-export const selectFinishedCount = (work: Pick<Work, 'code' | 'passed'>): number =>
-  EXERCISES.filter(({ rule }) => isFinished(work, rule)).length;
-
-/** Whether the current code of the rule has passed its tests. */
-export const isFinished = ({ code, passed }: Pick<Work, 'code' | 'passed'>, rule: UserRuleId): boolean =>
-  passed[rule] !== undefined && passed[rule] === code[rule]?.trimEnd();
 
 /** Shows and returns the syntax error in the code; null if there is none. */
 export async function checkSyntax(

@@ -1,0 +1,253 @@
+// Lists every small input that an exercise's rule can get, with the right answers. An input that can't occur must never
+// fail a rule, so each list keeps to Raft's invariants. That means the paper's Raft with snapshots, as in the lab tests:
+// PreVote and etcd's conflict hints give some arguments another meaning than the exercises explain.
+import type { UserRuleId } from '../../model/raft/userRule.ts';
+import type { RuleInput } from './cases.ts';
+import {
+  type Bound,
+  between,
+  indexesUpTo,
+  type LogPair,
+  listLogEnds,
+  listLogPairs,
+  listLogs,
+  listServers,
+  type ServerView,
+  viewEntries,
+  viewLog,
+} from './smallStates.ts';
+
+export const SMALL_BOUND: Bound = { terms: [1, 2, 3], indexes: [1, 2, 3] };
+
+/** These numbers have gaps between them, and are in another order if they are compared as texts. */
+const TWO_DIGITS: Bound = { terms: [2, 9, 10], indexes: [2, 9, 10] };
+
+const NEW_SERVER: ServerView = {
+  currentTerm: 0,
+  votedFor: null,
+  role: 'follower',
+  commitIndex: 0,
+  log: { lastIndex: 0, lastTerm: 0 },
+};
+
+const countTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
+
+/** Adds the next index, for the rules whose inputs are few enough. */
+const lengthen = ({ terms, indexes }: Bound): Bound => ({ terms, indexes: [...indexes, Math.max(...indexes) + 1] });
+
+function* electionQuorum(): Iterable<RuleInput> {
+  for (const servers of countTo(25)) yield { args: [servers], returns: Math.floor(servers / 2) + 1 };
+}
+
+function* adoptTerm(bound: Bound): Iterable<RuleInput> {
+  for (const server of [NEW_SERVER, ...listServers(bound)])
+    for (const term of bound.terms) yield { args: [server, term], returns: term > server.currentTerm };
+}
+
+/** The server has adopted a newer term by now, and the candidate has no entry of its own term. */
+function* grantVote(bound: Bound): Iterable<RuleInput> {
+  for (const voter of listServers(bound)) {
+    const { currentTerm, votedFor, role, commitIndex, log } = voter;
+    const isFollower = role === 'follower';
+    for (const server of isFollower && votedFor ? [voter, { ...voter, votedFor: 'n2' }] : [voter])
+      for (const term of between(bound.terms, 1, currentTerm))
+        for (const { lastIndex, lastTerm } of listLogEnds(bound, term - 1)) {
+          // Leader Completeness: the leader of the term before can't have put its entry at an index committed by then.
+          const replacesCommitted = lastTerm > log.lastTerm && lastIndex <= commitIndex;
+          if (replacesCommitted && !isFollower && lastTerm === currentTerm - 1) continue;
+          const isUpToDate = lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex);
+          yield {
+            args: [server, { term, candidateId: 'n2', lastLogIndex: lastIndex, lastLogTerm: lastTerm }],
+            returns: term === currentTerm && server.votedFor !== 'n1' && isUpToDate,
+          };
+        }
+  }
+}
+
+/** The server has voted for itself in the election's term, and a voter in a later term says no. */
+function* countVote(bound: Bound): Iterable<RuleInput> {
+  for (const server of listServers(bound))
+    for (const term of between(bound.terms, 1, server.currentTerm))
+      for (const electionTerm of between(bound.terms, 1, term)) {
+        const isCurrent = electionTerm === server.currentTerm;
+        if (isCurrent && server.votedFor === null) continue;
+        for (const voteGranted of term === electionTerm ? [true, false] : [false])
+          yield {
+            args: [server, { term, electionTerm, voteGranted }],
+            returns: isCurrent && server.role === 'candidate',
+          };
+      }
+}
+
+/**
+ * A follower's snapshot is committed, so the leader's log has the same entries. The engine accepts a request at or before
+ * the snapshot's end without asking the rule. Index 0 is listed anyway, because every Raft's first request has it.
+ */
+function* acceptAppend(bound: Bound): Iterable<RuleInput> {
+  for (const { leader, follower, shared } of listLogPairs(bound))
+    for (const base of indexesUpTo(bound, shared))
+      for (const prevLogIndex of indexesUpTo(bound, leader.length - 1))
+        if (prevLogIndex > base || base === 0)
+          yield {
+            args: [viewLog(follower, base), { prevLogIndex, prevLogTerm: leader[prevLogIndex] }],
+            returns: prevLogIndex <= shared,
+          };
+}
+
+/** The logs match up to the entry before the new ones. A heartbeat has no entries. */
+function* findConflict(bound: Bound): Iterable<RuleInput> {
+  for (const { leader, follower, shared } of listLogPairs(bound))
+    for (const prevLogIndex of indexesUpTo(bound, shared))
+      for (const base of indexesUpTo(bound, prevLogIndex))
+        yield {
+          args: [viewLog(follower, base), viewEntries(leader, prevLogIndex)],
+          returns: leader.length > shared + 1 && follower.length > shared + 1 ? shared + 1 : null,
+        };
+}
+
+/** Returns where the leader's snapshot can end. To commit over a follower's entries, it needs an entry of a later term. */
+function listLeaderBases(bound: Bound, { leader, follower, shared }: LogPair): number[] {
+  const mayCommitAll = follower.length === shared + 1 || (leader.at(-1) ?? 0) > (follower.at(-1) ?? 0);
+  return indexesUpTo(bound, mayCommitAll ? leader.length - 1 : shared);
+}
+
+/**
+ * An answer is right if it skips the follower's wrong entries of conflictTerm, and goes back no further than the reply
+ * gives a reason for: to conflictIndex as in §5.3, or past the leader's entries of later terms as in etcd. All indexes
+ * within the leader's snapshot make it send that snapshot.
+ */
+function* backUpNext(bound: Bound): Iterable<RuleInput> {
+  for (const pair of listLogPairs(bound)) {
+    const { leader, follower, shared } = pair;
+    for (const prevLogIndex of between(bound.indexes, shared + 1, leader.length - 1))
+      for (const followerBase of indexesUpTo(bound, shared)) {
+        const conflictTerm = follower[prevLogIndex] ?? 0;
+        const conflictIndex = conflictTerm === 0 ? follower.length : follower.indexOf(conflictTerm, followerBase + 1);
+        const afterOlder = leader.findLastIndex((term) => term <= conflictTerm) + 1;
+        const lowest = conflictTerm === 0 ? conflictIndex : Math.min(conflictIndex, afterOlder);
+        const next = conflictTerm > 0 && leader.includes(conflictTerm) ? afterOlder : conflictIndex;
+        for (const base of listLeaderBases(bound, pair))
+          yield {
+            args: [viewLog(leader, base), { prevLogIndex, conflictIndex, conflictTerm }],
+            returns: { min: lowest <= base ? 1 : lowest, max: Math.min(Math.max(next, base), prevLogIndex) },
+          };
+      }
+  }
+}
+
+/**
+ * The follower has stored the entries by now. The engine never lowers a commitIndex, so all answers up to it do the same.
+ * A log that ends in the leader's term matches to its end, so a rule may also commit that far.
+ */
+function* followCommit(bound: Bound): Iterable<RuleInput> {
+  const logs = listLogs(bound);
+  for (const server of listServers(bound, 'follower')) {
+    const { currentTerm, commitIndex, log } = server;
+    const requests = logs
+      .filter((terms) => terms.length - 1 === log.lastIndex && terms.at(-1) === log.lastTerm)
+      .flatMap((terms) =>
+        indexesUpTo(bound, log.lastIndex).flatMap((end) =>
+          indexesUpTo(bound, end).map((prevLogIndex) => ({
+            prevLogIndex,
+            entries: viewEntries(terms, prevLogIndex, end),
+          })),
+        ),
+      );
+    for (const request of withoutRepeats(requests, JSON.stringify))
+      for (const leaderCommit of indexesUpTo(bound)) {
+        const confirmed = request.prevLogIndex + request.entries.length;
+        const min = Math.min(leaderCommit, confirmed);
+        const max = Math.min(leaderCommit, log.lastTerm === currentTerm ? log.lastIndex : confirmed);
+        yield {
+          args: [server, { leaderCommit, ...request }],
+          returns: { min: min > commitIndex ? min : 0, max: Math.max(max, commitIndex) },
+        };
+      }
+  }
+}
+
+const listsOfLength = (length: number, values: readonly number[]): number[][] =>
+  length === 0 ? [[]] : listsOfLength(length - 1, values).flatMap((list) => values.map((value) => [...list, value]));
+
+/** Any order occurs, because the leader's own disk may be the slowest. Larger clusters get fewer different indexes. */
+function* majorityStores(bound: Bound): Iterable<RuleInput> {
+  for (const servers of countTo(9)) {
+    const values = indexesUpTo(bound).slice(0, servers <= 5 ? 4 : servers === 6 ? 3 : 2);
+    for (const stored of listsOfLength(servers, values)) {
+      const isOnMajority = (index: number) => 2 * stored.filter((last) => last >= index).length > servers;
+      yield { args: [stored], returns: Math.max(...stored.filter(isOnMajority)) };
+    }
+  }
+}
+
+/** The entry is in the leader's log, after its commitIndex. Unless it's the last one, its term may be older. */
+function* mayCommit(bound: Bound): Iterable<RuleInput> {
+  for (const server of listServers(bound, 'leader')) {
+    const { currentTerm, commitIndex, log } = server;
+    const uncommitted = log.lastIndex - commitIndex;
+    if (uncommitted === 0) continue;
+    for (const entryTerm of between(bound.terms, uncommitted > 1 ? 1 : log.lastTerm, log.lastTerm))
+      yield { args: [server, entryTerm], returns: entryTerm === currentTerm };
+  }
+}
+
+/** The snapshot agrees with the follower's committed entries, and with its whole log if that ends in the leader's term. */
+function* acceptSnapshot(bound: Bound): Iterable<RuleInput> {
+  for (const server of listServers(bound, 'follower')) {
+    const { currentTerm, commitIndex, log } = server;
+    const matched = log.lastTerm === currentTerm ? log.lastIndex : commitIndex;
+    for (const lastIncludedIndex of bound.indexes) {
+      const minTerm = matched === log.lastIndex && lastIncludedIndex >= matched ? log.lastTerm : 1;
+      const maxTerm = lastIncludedIndex <= matched ? log.lastTerm : currentTerm;
+      for (const lastIncludedTerm of between(bound.terms, minTerm, maxTerm))
+        yield { args: [server, { lastIncludedIndex, lastIncludedTerm }], returns: lastIncludedIndex > commitIndex };
+    }
+  }
+}
+
+/** A request can skip numbers, because reads and requests that were given up have theirs too. */
+function* applyOnce(): Iterable<RuleInput> {
+  for (const last of countTo(12))
+    for (const request of countTo(12)) yield { args: [last, request], returns: request <= last };
+}
+
+const INPUTS: Readonly<Partial<Record<UserRuleId, (bound: Bound) => Iterable<RuleInput>>>> = {
+  electionQuorum,
+  adoptTerm,
+  grantVote,
+  countVote,
+  acceptAppend: (bound) => acceptAppend(lengthen(bound)),
+  findConflict: (bound) => findConflict(lengthen(bound)),
+  backUpNext: (bound) => backUpNext(lengthen(bound)),
+  followCommit,
+  majorityStores,
+  mayCommit,
+  acceptSnapshot,
+  applyOnce,
+};
+
+const withoutRepeats = <T>(items: readonly T[], getKey: (item: T) => string): T[] => [
+  ...new Map(items.map((item) => [getKey(item), item])).values(),
+];
+
+/** An input's size is the sum of its numbers. Each item of a list counts one more. */
+function measure(value: unknown): number {
+  if (typeof value === 'number') return value;
+  if (typeof value !== 'object' || value === null) return 0;
+  return Object.values(value).reduce<number>(
+    (sum, part) => sum + measure(part),
+    Array.isArray(value) ? value.length : 0,
+  );
+}
+
+/** Returns a rule's inputs within a bound. Some may repeat. */
+export const listInputs = (rule: UserRuleId, bound: Bound): RuleInput[] => [...(INPUTS[rule]?.(bound) ?? [])];
+
+/** Returns the inputs on which a rule is checked, the smallest first. */
+export function listSmallInputs(rule: UserRuleId): RuleInput[] {
+  const inputs = [SMALL_BOUND, TWO_DIGITS].flatMap((bound) => listInputs(rule, bound));
+  return withoutRepeats(inputs, ({ args }) => JSON.stringify(args))
+    .map((input) => ({ input, size: measure(input.args) }))
+    .sort((a, b) => a.size - b.size)
+    .map(({ input }) => input);
+}
