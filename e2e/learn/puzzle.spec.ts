@@ -141,6 +141,27 @@ test.describe('with reduced motion', () => {
     await expect(page.locator('.lesson-text')).toHaveText(/^Move 2: n2 doesn’t vote for n3/);
   });
 
+  test('only the reader’s own moves earn the tick', async ({ playground, page }) => {
+    const progress = () => page.evaluate(() => JSON.parse(localStorage['raft-playground.lessons'] ?? '{}'));
+    await playground.open('#v=1&p=puzzle-no-log-check&stop=2');
+    const forward = page.locator('.lesson-forward');
+    const solution = solutionButtons(page, textOf('no-log-check'));
+    for (const name of ['Hint', 'Hint', 'Show me']) await button(page, name).click();
+    for (let made = 1; made < solution.length; made++) {
+      await expect(moves(page)).toHaveCount(made);
+      await button(page, 'Next move').click();
+    }
+    await expect(forward).toHaveText('Try correct Raft');
+    expect(await progress()).toMatchObject({ stop: 2, finished: [] });
+    await page.reload();
+    await expect(forward).toHaveText('Try correct Raft');
+    expect(await progress()).toMatchObject({ stop: 2, finished: [] });
+    await button(page, 'Start again').click();
+    await expect(moves(page)).toHaveCount(0);
+    await solve(page, textOf('no-log-check'));
+    await expect.poll(progress).toMatchObject({ finished: ['puzzle-no-log-check'] });
+  });
+
   test('a lost puzzle says why, and one click leads back', { tag: '@phone-only' }, async ({ playground, page }) => {
     await playground.open('#v=1&p=puzzle-commit-old-term&stop=2');
     await button(page, 'Deliver').last().click();

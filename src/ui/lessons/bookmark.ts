@@ -12,13 +12,18 @@ import { currentLessonId } from './route.ts';
 /** The engine version of the release that saved positions without a text revision. */
 const ENGINE_WITHOUT_REVISION = 6;
 
-/** Saves the reader's position. The last stop marks a lesson as finished, and a quiz only if it was passed. */
+/**
+ * Saves the reader's position. The last stop marks a lesson as finished, and a quiz only if it was passed. A puzzle gets
+ * its tick from `tickOwnWins`.
+ */
 export function saveLessonBookmark(open: Pick<PageState, 'preset' | 'scenario'>, stop: number, isOver: boolean): void {
   const lesson = currentLessonId(open);
   if (lesson === null) return;
   // The open scenario's own text won't do, because it can include the reader's moves, or a mark for students.
   const text = LESSONS.find(({ id }) => id === lesson)?.text ?? '';
-  const isFinished = isOver && (!chapterOfQuiz(lesson) || isQuizPassed(questionResults({ ...open, isPreview: false })));
+  const isPuzzle = open.scenario.script.some(({ action }) => action.do === 'goal' && action.puzzle);
+  const isFinished =
+    isOver && !isPuzzle && (!chapterOfQuiz(lesson) || isQuizPassed(questionResults({ ...open, isPreview: false })));
   saveLessonProgress({ finished: isFinished ? [lesson] : [], lesson, stop, revision: revisionOf(text) });
 }
 

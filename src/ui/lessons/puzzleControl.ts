@@ -5,6 +5,7 @@ import { currentPuzzle, type LessonStop } from '../../model/scenario/director.ts
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import { actionCommands } from '../../model/scenario/walkScript.ts';
 import { session } from '../app/pageSession.ts';
+import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
 import { selectUserCommands } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { selectHintsPassed, selectLessonHelp, updateHelp } from './lessonHelp.ts';
@@ -64,6 +65,22 @@ export function selectShowsSolution(state: PageState): boolean {
 export function selectNextMove(state: PageState): Command | null {
   if (!selectShowsSolution(state) && !isLessonReplay(state)) return null;
   return selectUserCommands(state).find(({ tick }) => tick > (state.world?.now ?? 0))?.command ?? null;
+}
+
+/**
+ * Gives a built-in puzzle its tick when the reader's own move wins it. The next move of the solution or of a link doesn't
+ * count, and neither does opening a run that is won. Returns a function that stops this.
+ */
+export function tickOwnWins(): () => void {
+  return pageStore.subscribe((state, before) => {
+    const isWinningMove =
+      before.world?.director.stop?.isReached === false &&
+      state.world?.director.stop?.isReached &&
+      state.scenario.script === before.scenario.script &&
+      state.step === before.step + 1;
+    if (isWinningMove && state.preset !== null && selectNextMove(before) === null)
+      saveLessonProgress({ ...readLessonProgress(), finished: [state.preset] });
+  });
 }
 
 /** Handles the forward button. Resolves to false if the puzzle has nothing more to show, so that the lesson goes on. */

@@ -7,7 +7,13 @@ import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { PictureText } from '../../lazy/LazyViews.tsx';
 import { selectIsGraded } from '../../lessons/lessonHelp.ts';
-import { chooseRun, selectNextMove, selectShowsSolution, startPuzzleAgain } from '../../lessons/puzzleControl.ts';
+import {
+  chooseRun,
+  selectNextMove,
+  selectShowsSolution,
+  startPuzzleAgain,
+  tickOwnWins,
+} from '../../lessons/puzzleControl.ts';
 import { type PuzzleWin, pauseCorrectRun, reviewWin, winAt, winStore } from '../../lessons/puzzleWin.ts';
 import { useLessonScene } from '../../lessons/useLessonScene.ts';
 import { selectWorld } from '../../store/selectors.ts';
@@ -37,6 +43,7 @@ export function PuzzleBody({ world }: Props): ReactNode {
   const isGraded = usePage(selectIsGraded);
   const showsSolution = usePage(selectShowsSolution);
   const body = useRef<HTMLDivElement>(null);
+  useEffect(tickOwnWins, []);
   useEffect(() => {
     if (!stop?.isReached) return;
     void reviewWin(stop);
