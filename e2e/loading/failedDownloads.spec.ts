@@ -172,3 +172,33 @@ test('a download that fails early doesn’t say that moves are lost', async ({ p
   release();
   await expect(notice).toContainText('After a reload, your run is still there.');
 });
+
+const FAILURES: Record<string, Parameters<Page['route']>[1]> = {
+  'no connection': (route) => route.abort(),
+  'an error page': (route) => route.fulfill({ status: 503, body: 'Try later' }),
+};
+
+test('pictures are saved again after their fonts have failed', async ({ page }) => {
+  await playgroundOn(page).open();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  await page.locator('.share-text > summary').first().click();
+  const save = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  for (const fail of Object.values(FAILURES)) {
+    await page.route('**/*.woff2', fail);
+    await Promise.all([page.waitForRequest('**/*.woff2'), save('PNG')]);
+    await expect(page.getByText('The picture’s fonts can’t be loaded')).toBeVisible();
+    await page.unroute('**/*.woff2');
+  }
+  const [download] = await Promise.all([page.waitForEvent('download'), save('SVG')]);
+  expect(download.suggestedFilename()).toMatch(/\.svg$/);
+});
+
+for (const [name, fail] of Object.entries(FAILURES))
+  test(`the example says that it can’t be loaded after ${name}, and opens at the next try`, async ({ page }) => {
+    await playgroundOn(page).openArea('debug');
+    await page.route('**/*.gz', fail, { times: 1 });
+    await page.getByRole('button', { name: 'Open an example' }).click();
+    await expect(page.getByText('The example can’t be loaded')).toBeVisible();
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.locator('[data-node]').first()).toBeVisible();
+  });

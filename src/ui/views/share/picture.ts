@@ -1,6 +1,6 @@
 // Turns a slide into a standalone SVG or PNG image, with its styles and fonts embedded.
 
-import { currentLanguage } from '../../../translations/translate.ts';
+import { currentLanguage, t } from '../../../translations/translate.ts';
 import { pendingViews } from '../../lazy/lazyView.ts';
 import { pngWithText, slideText, svgText } from './textAlternative.ts';
 import { elementToSvg } from './toSvg/elementToSvg.ts';
@@ -64,9 +64,12 @@ export async function paintSvg(svg: string, canvas: OffscreenCanvas): Promise<vo
 
 let typefacesOnce: Promise<string> | null = null;
 
-/** Returns the page's @font-face rules with the font files embedded. */
+/** Returns the page's @font-face rules with the font files embedded. After a failure, the next call tries again. */
 function typefaces(): Promise<string> {
-  typefacesOnce ??= loadTypefaces();
+  typefacesOnce ??= loadTypefaces().catch((cause: unknown) => {
+    typefacesOnce = null;
+    throw new Error(t`The picture’s fonts can’t be loaded. Check your connection, and try again.`, { cause });
+  });
   return typefacesOnce;
 }
 
@@ -78,6 +81,7 @@ async function loadTypefaces(): Promise<string> {
     const [, file] = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src')) ?? [];
     if (file === undefined) return rule.cssText; // It names a local font.
     const answer = await fetch(new URL(file, rule.parentStyleSheet?.href ?? location.href));
+    if (!answer.ok) throw new Error(answer.statusText);
     const bytes = new Uint8Array(await answer.arrayBuffer());
     const data = btoa(bytes.reduce((letters, byte) => letters + String.fromCharCode(byte), ''));
     const { fontFamily, fontWeight } = rule.style;
