@@ -202,7 +202,9 @@ test('a homework goes from the editor, through three students, to a table', asyn
     },
     readFileSync(join(folder, 'Ada-my-first-lesson.json'), 'utf8'),
   );
+  await button(page, 'Grade only the new files').click();
   await expect(rows(page)).toHaveText(['Ada2/2']);
+  await button(page, 'Clear').click();
   await page.keyboard.press('Escape');
   await expect(editor).not.toContainText('raft-playground-homework');
 

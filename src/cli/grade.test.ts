@@ -19,6 +19,7 @@ const FILES = {
     'a_12_6_a.json': strToU8(studentFile('Ada', { answers: [] })),
   }),
   'book.csv': 'Student,ID,Section,Logs (7),Votes (8)\r\nAda,11,,,\r\nAda,12,,1,\r\n',
+  'wide.csv': 'Student,ID,Votes (8),Current Score\n  Points Possible,,5.000E+01,(read only)\nAda,11,,\n',
 };
 
 it('prints a table of a folder, and reads no file twice', async () => {
@@ -74,12 +75,29 @@ it('grades an archive, and fills in a copy of the sheet', async () => {
   );
 });
 
+it('keeps a different grade in the sheet, unless --replace is given', async () => {
+  enterFolder(FILES);
+  const words = 'class/lesson.raft canvas.zip --sheet book.csv --column logs';
+  expect(await call('grade', words)).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/1 of 2.*already has the grade 1, which stays.*add --replace/s),
+  });
+  expect(readFileSync('book-graded.csv', 'utf8')).toContain('Ada,11,,3,\r\nAda,12,,1,\r\n');
+  expect(await call('grade', `${words} --replace`)).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/0 replaces the grade 1\.\n$/),
+  });
+  expect(readFileSync('book-graded.csv', 'utf8')).toContain('Ada,11,,3,\r\nAda,12,,0,\r\n');
+});
+
 it.each([
   ['class/lesson.raft canvas.zip', 0, /add --sheet FILE/],
   ['class/lesson.raft canvas.zip --sheet book.csv', 2, /--column:\n {2}Logs \(7\)\n {2}Votes/],
   ['class/lesson.raft class --sheet book.csv --column logs --out b.csv', 2, /Import b\.csv.*Not entered/s],
   ['class/lesson.raft class --sheet broken.json', 2, /^broken.json: This isn’t Canvas’s gradebook/],
+  ['class/lesson.raft class --sheet wide.csv --column votes', 2, /column “Votes \(8\)” is “5.000E\+01”/],
   ['class/lesson.raft class --out b.csv', 2, /need --sheet/],
+  ['class/lesson.raft class --replace', 2, /need --sheet/],
   ['--csv class/lesson.raft class', 0, /^\uFEFFName,Score.*\r\nAda,3,3,1,1,1,.*\r\nBob\\u\{1b\}\[2J,0,3,0,,,/],
   ['quiz-elections class/ada.json', 2, /class.ada\.json: The file is for another lesson: “A leader alone”/],
   ['quiz-election class', 2, /no such file.*quiz-elections/],

@@ -34,6 +34,7 @@ const COMMAND = {
     sheet: optional('FILE', String, "fill in a copy of Canvas's gradebook or Moodle's grading worksheet (CSV)"),
     column: optional('TITLE', String, "the gradebook's column, if it isn't named like the lesson"),
     out: optional('FILE', String, 'where the copy goes (default: beside the sheet, with -graded in its name)'),
+    replace: flag('in the copy, replace grades that differ from the scores, which otherwise stay'),
   },
   notes: [
     "Exit status: 0 if every file was graded, whatever the scores. 2 if a file wasn't, a grade is missing from the sheet,\nor the lesson can't be used.",
@@ -55,8 +56,8 @@ await runProgram(helpText(COMMAND), async (words) => {
   const [lesson, ...paths] = operands;
   if (lesson === undefined || paths.length === 0) throw errorWithHelp(COMMAND, 'Name the lesson, and then the files.');
   if (values.csv && values.json) throw errorWithHelp(COMMAND, 'Choose either --csv or --json.');
-  if (values.sheet === null && (values.column ?? values.out) !== null)
-    throw errorWithHelp(COMMAND, '--column and --out need --sheet.');
+  if (values.sheet === null && ((values.column ?? values.out) !== null || values.replace))
+    throw errorWithHelp(COMMAND, '--column, --out and --replace need --sheet.');
   const assignment = readAssignment(lesson);
   const files = readHandInFiles(paths, [
     lesson,
@@ -69,7 +70,7 @@ await runProgram(helpText(COMMAND), async (words) => {
   });
   if (values.json) console.log(printableJson(gradesJson(grades)));
   else if (values.csv) {
-    process.stdout.write(gradesCsv(grades, printable));
+    process.stdout.write(gradesCsv(grades));
     for (const { source, message } of grades.notGraded) console.error(printable(`${source.file}: ${message}`));
   } else console.log(gradesReportLines(grades).map(printable).join('\n'));
   const platform = grades.students.find(({ submitter }) => submitter)?.submitter?.platform;

@@ -7,7 +7,7 @@ import { type GradeSheet, type GradeSheetColumn, pointsIn, readGradeSheet } from
 const sheetOf = (text: string) => readGradeSheet(Buffer.from(text)) as GradeSheet;
 
 /** Fills the sheet with these scores out of 3. */
-function fill(text: string, scores: Record<string, number>, name = 'Jo Doe') {
+function fill(text: string, scores: Record<string, number>, name = 'Jo Doe', mayReplace = false) {
   const students = Object.entries(scores).map(([file, score]) => ({
     source: { file },
     name,
@@ -20,6 +20,7 @@ function fill(text: string, scores: Record<string, number>, name = 'Jo Doe') {
     sheet,
     obviousColumn(sheet, 'Votes') as GradeSheetColumn,
     { tasks: [1, 2, 3], students } as unknown as Grades,
+    mayReplace,
   );
   return { ...filled, text: Buffer.from(filled.bytes).toString(), notes: filled.notes.map(({ message }) => message) };
 }
@@ -84,6 +85,10 @@ it.each([
     /another name: “Al”/,
   ],
   [canvas('EX'), { a_11_1_a: 1 }, /“EX”, which stays/],
+  [canvas('2.50'), { a_11_1_a: 1 }, /“Doe, Jo” already has the grade 2.50, which stays. The file has earned 1\./],
+  [canvas('50%'), { a_11_1_a: 1 }, /already has the grade 50%/],
+  [german('7,50'), { Jo_11_assignsubmission_file_a: 1 }, /already has the grade 7,50/],
+  ['Identifier,Grade,Maximum grade\nP 1,,1E+02', { Jo_1_assignsubmission_file_a: 1 }, /“Grade” is “1E\+02”/],
 ])('enters no doubtful grade %#', (text, scores, note) => {
   expect(fill(text, scores)).toMatchObject({
     text,
@@ -93,13 +98,26 @@ it.each([
 });
 
 it('says what it has scaled and replaced, and which files were edited', () => {
-  expect(fill(canvas('0', '', '6'), { a_11_1_edited: 1 })).toMatchObject({
+  expect(fill(canvas('0', '', '6'), { a_11_1_edited: 1 }, 'Jo Doe', true)).toMatchObject({
     text: canvas('2', '', '6'),
     summary:
       'Grades entered in the column “Votes (71)”: 1 of 2. Its maximum is 6, so the scores out of 3 are scaled to that.',
     notes: ['2 replaces the grade 0.', expect.stringMatching(/edited/)],
   });
   expect(fill(canvas(), {}).summary).not.toContain('scaled');
+});
+
+it('changes a grade only on request, and a locked cell or a word never', () => {
+  const cell = fc.constantFrom('', '-', '0', '1', '1.00', '2.5', '-1', 'EX');
+  const property = fc.property(cell, fc.nat(3), fc.boolean(), fc.boolean(), (old, score, isLocked, mayReplace) => {
+    const sheet = (grade: string) => `Identifier,Grade,Grade can be changed\nP 1,${grade},${isLocked ? 'No' : 'Yes'}`;
+    const { text, isComplete } = fill(sheet(old), { Jo_1_assignsubmission_file_a: score }, 'Jo', mayReplace);
+    const isEmpty = old === '' || old === '-';
+    const isSame = !isEmpty && Number(old) === score;
+    const changes = !isLocked && old !== 'EX' && !isSame && (isEmpty || mayReplace);
+    expect([text, isComplete]).toEqual([sheet(changes ? `${score}` : old), changes || (isSame && !isLocked)]);
+  });
+  fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 it('chooses a column only by its whole title', () => {
@@ -118,7 +136,6 @@ it.each([
   'Student,ID,Quiz\n',
   'Name,ID,Quiz\nA,1,',
   'Identifier,Name\nParticipant 1,A',
-  'Identifier,Grade,Maximum grade\nP 1,,1E+02',
   'a,b,c\nn1,2,x',
 ])('takes %j for no sheet', (text) => expect(readGradeSheet(Buffer.from(text))).toBeNull());
 
@@ -175,10 +192,13 @@ it('scales to a maximum in full-width digits', () => {
   expect(fill(canvas('', '', '１２．００'), { a_11_1_a: 1 }).text).toBe(canvas('4', '', '１２．００'));
 });
 
-it.each(['١٠', '10%', '-10', '1 000', '10²', '###', "'10"])('enters nothing below the maximum %j', (maximum) => {
-  const text = canvas('', '', maximum);
-  expect(fill(text, { a_11_1_a: 1 })).toMatchObject({ text, notes: [expect.stringContaining(`“${maximum}”`)] });
-});
+it.each(['١٠', '10%', '-10', '1 000', '10²', '###', "'10", '5.000E+01'])(
+  'enters nothing below the maximum %j',
+  (maximum) => {
+    const text = canvas('', '', maximum);
+    expect(fill(text, { a_11_1_a: 1 })).toMatchObject({ text, notes: [expect.stringContaining(`“${maximum}”`)] });
+  },
+);
 
 it.each(['', '0.00'])('says what the scores are out of if the maximum is %j', (maximum) => {
   expect(fill(canvas('', '', maximum), { a_11_1_a: 1 }).summary).toContain('the scores are out of 3');

@@ -12,6 +12,8 @@ export interface FilledSheet {
   readonly notes: readonly { readonly file: string; readonly message: string }[];
   /** Whether the sheet has the grade of every graded file. */
   readonly isComplete: boolean;
+  /** How many cells had another grade, whether it stays or is replaced. */
+  readonly differing: number;
 }
 
 /** Case and punctuation don't matter in a title, but `1.11` isn't `11.1`. */
@@ -37,14 +39,23 @@ export const obviousColumn = (sheet: GradeSheet, lessonTitle: string): GradeShee
 
 export const filledSheetName = (name: string): string => name.replace(/(\.\w+)?$/, '-graded$1');
 
-/** If the column has another maximum than the homework, the scores are scaled to it. */
-export function fillSheet(sheet: GradeSheet, column: GradeSheetColumn, { tasks, students }: Grades): FilledSheet {
+/**
+ * If the column has another maximum than the homework, the scores are scaled to it. A different grade in a cell may be the
+ * lecturer's correction, so it stays unless `mayReplace`.
+ */
+export function fillSheet(
+  sheet: GradeSheet,
+  column: GradeSheetColumn,
+  { tasks, students }: Grades,
+  mayReplace: boolean = false,
+): FilledSheet {
   const { index, title, maximum } = column;
   const problem = maximumProblem(column);
   const outOf = pointsIn(maximum) || tasks.length;
   const matches = problem ? students.map(() => problem) : matchRows(sheet, students);
   const rows = matches.map((match) => (typeof match === 'string' ? [] : match));
   const entered = new Map<number, string>();
+  const differing = new Set<number>();
   const notes: FilledSheet['notes'][number][] = [];
   let isComplete = true;
   const pointsOf = (one: GradedStudent): number => Math.round((100 * outOf * one.score) / one.outOf) / 100;
@@ -62,18 +73,24 @@ export function fillSheet(sheet: GradeSheet, column: GradeSheetColumn, { tasks, 
       const { row } = student;
       const name = student.name || student.id;
       const old = sheet.csv.rows[row]?.[index] ?? '';
+      const isDifferent = /\p{N}/u.test(old) && pointsIn(old) !== points;
       if (student.isLocked)
         skip(t`The grade of “${name}” can’t be changed. Unlock it in Moodle’s gradebook, or remove its override.`);
       else if (students.some((other, k) => pointsOf(other) !== points && rows[k]?.includes(student)))
         skip(t`Another file of this student has another score. Remove one, or enter the grade yourself.`);
       else if (/\p{L}/u.test(old)) skip(t`The cell says “${old}”, which stays.`);
-      else {
+      else if (isDifferent && !mayReplace) {
+        differing.add(row);
+        skip(t`“${name}” already has the grade ${old}, which stays. The file has earned ${points}.`);
+      } else {
         entered.set(
           row,
           pointsIn(old) === points ? old : /,\d+$/.test(maximum) ? `${points}`.replace('.', ',') : `${points}`,
         );
-        if (pointsIn(old) >= 0 && pointsIn(old) !== points)
+        if (isDifferent) {
+          differing.add(row);
           notes.push({ file, message: t`${points} replaces the grade ${old}.` });
+        }
         if (isEdited) notes.push({ file, message: t`Entered, although the file was edited after it was saved.` });
       }
     }
@@ -90,5 +107,6 @@ export function fillSheet(sheet: GradeSheet, column: GradeSheetColumn, { tasks, 
     ),
     notes,
     isComplete,
+    differing: differing.size,
   };
 }

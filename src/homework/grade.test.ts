@@ -446,3 +446,8 @@ it('grades a lesson whose `always` fails only after its last stop', async () => 
   await expect(movesOf('stop One.\nwait 3000')).resolves.toEqual([]);
   await expect(movesOf('wait 3000\nstop One.')).rejects.toThrow('doesn’t run to its end');
 });
+
+it('escapes control characters and changes of direction in the CSV', async () => {
+  const csv = gradesCsv(await grade({ a: studentFile('\u001b[31mRED'), b: studentFile('\u202eabc') }));
+  for (const name of ['\\u{1b}[31mRED', '\\u{202e}abc']) expect(csv).toContain(`\r\n${name},3,3,`);
+});

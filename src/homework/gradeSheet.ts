@@ -91,13 +91,13 @@ function canvasSheet(csv: CsvDocument): GradeSheet | null {
   const titles = csv.rows[header];
   if (!titles) return null;
   const maxima = csv.rows.find((cells) => indexOf(cells, /^Points\sPossible$/i) >= 0) ?? [];
-  // Totals have “(read only)” for a maximum.
+  // Totals have “(read only)” for a maximum. One with a digit, such as 5E+01, is a number that can't be read.
   const open = titles
     .map((title, index) => ({ index, title, maximum: maxima[index] ?? '' }))
     .filter(
       ({ title, maximum }) =>
         !/^(Student|(Last|First)Name|(SIS \w+ |Integration )?ID|Root Account|Section|)$/i.test(title) &&
-        !/\p{L}/u.test(maximum),
+        (!/\p{L}/u.test(maximum) || /\p{N}/u.test(maximum)),
     );
   if (open.length === 0) return null;
   const names = [/^(Student|LastName)$/i, /^FirstName$/i].map((title) => indexOf(titles, title));
@@ -131,9 +131,7 @@ function moodleSheet(csv: CsvDocument): GradeSheet | null {
   if (index < 0 || index === idColumn) return null;
   const maxima = [first, ...others].flatMap((cells) => cells[maximum] || []);
   const points = maxima.find((cell) => pointsIn(cell) >= 0);
-  // With a maximum that can't be read, the scores would be entered unscaled.
-  if (maxima.length > 0 && !points) return null;
-  const columns = [{ index, title: titles[index] ?? '', maximum: points ?? '' }];
+  const columns = [{ index, title: titles[index] ?? '', maximum: points ?? maxima[0] ?? '' }];
   // The state of a marking workflow can come between the maximum and the lock.
   const locks = [1, 2].map((offset) => columnOf(/^Grade\scan\sbe\schanged$/i, maximum + offset));
   const students = listed.map((one) => ({

@@ -1,6 +1,7 @@
 // Summarises the grades of a class: what to look at in each row, the tasks that most students got wrong, and the table as CSV and JSON.
 
 import { type CsvCell, csvText } from '../files/csv.ts';
+import { printable } from '../files/printable.ts';
 import { t } from '../translations/translate.ts';
 import type { GradedStudent, Grades, Task } from './grade.ts';
 
@@ -70,8 +71,8 @@ export function hardestTasks({
 
 const POINTS = { right: 1, wrong: 0, skipped: '' } as const;
 
-/** A file that wasn't graded has a row without a score, so that it isn't overlooked. `escapeText` makes a text safe for a terminal. */
-export function gradesCsv(grades: Grades, escapeText = (text: string) => text): string {
+/** A file that wasn't graded has a row without a score, so that it isn't overlooked. */
+export function gradesCsv(grades: Grades): string {
   const { tasks, students, notGraded } = gradesJson(grades);
   const idCell = (cell: CsvCell) => (students.some(({ id }) => id) ? [cell] : []);
   const rows = [
@@ -95,5 +96,5 @@ export function gradesCsv(grades: Grades, escapeText = (text: string) => text): 
     ]),
     ...notGraded.map(({ file, message }) => ['', '', '', ...tasks.map(() => ''), file, message, ...idCell('')]),
   ];
-  return csvText(rows.map((row) => row.map((cell) => (typeof cell === 'string' ? escapeText(cell) : cell))));
+  return csvText(rows.map((row) => row.map((cell) => (typeof cell === 'string' ? printable(cell) : cell))));
 }

@@ -24,7 +24,7 @@ export const sheetPaths = (name: string, out: string | null): [string, string] =
 /** Throws a UsageError, before anything is graded, if the sheet can't be used. */
 export function openSheet(
   name: string,
-  options: { readonly column: string | null; readonly out: string | null },
+  options: { readonly column: string | null; readonly out: string | null; readonly replace: boolean },
   lessonTitle: string,
 ): SheetFile {
   const sheet = readGradeSheet(
@@ -40,7 +40,7 @@ export function openSheet(
   const [, out] = sheetPaths(name, options.out);
   return {
     fill(grades) {
-      const { bytes, summary, notes, isComplete } = fillSheet(sheet, column, grades);
+      const { bytes, summary, notes, isComplete, differing } = fillSheet(sheet, column, grades, options.replace);
       try {
         writeFileSync(out, bytes);
       } catch (error) {
@@ -54,6 +54,7 @@ export function openSheet(
         '',
         `${summary} Import ${out} into ${sheet.platform}.`,
         ...notes.map(({ file, message }) => `  ${file}: ${message}`),
+        ...(differing > 0 && !options.replace ? ['To replace the grades that differ, add --replace.'] : []),
       ];
       console.error(lines.map(printable).join('\n'));
       return isComplete;

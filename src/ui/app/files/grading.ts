@@ -1,4 +1,5 @@
-// Grades homework files in the page: reads them, finds their lesson, and keeps the result for the dialog.
+// Grades homework files in the page: reads them, finds their lesson, and keeps the result until the
+// lecturer clears it. Closing the dialog loses nothing.
 
 import { createStore } from 'zustand/vanilla';
 import { lessonTemplate } from '../../../content/lessons/template.ts';
@@ -27,8 +28,9 @@ import { looksLikeLink } from '../../../links/linkRepair.ts';
 import { isCurrentLink, upgradeLink } from '../../../links/linkTarget.ts';
 import { migrateLink } from '../../../links/migration.ts';
 import { countStops } from '../../../model/scenario/director.ts';
-import { t } from '../../../translations/translate.ts';
+import { later, t } from '../../../translations/translate.ts';
 import { linkProblemText } from '../../../wording/problems/linkProblem.ts';
+import { dismissNotice, notify } from '../../session/notices.ts';
 import { LESSON_DRAFT_KEY, QUESTION_KEY, readLessonDraft } from '../../store/saved/lessonDraft.ts';
 import { readBackups } from '../../store/saved/saved.ts';
 import { pageStore } from '../../store/store.ts';
@@ -51,21 +53,60 @@ interface Grading {
   readonly chosen: Assignment | null;
   /** The sheet from Canvas or Moodle, and its file's name. */
   readonly sheet: (GradeSheet & { readonly name: string }) | null;
+  /** The title of the sheet's column that the lecturer has chosen. */
+  readonly column: string | null;
+  /** What the lecturer has typed in place of the lesson that the page has found. */
+  readonly typedLesson: string;
+  /** The files that were dropped on the page while the closed dialog still had others. */
+  readonly lateDrop: readonly DroppedFile[] | null;
   readonly status: GradingStatus;
 }
 
-const NOTHING_TO_GRADE: Grading = { files: [], lessons: [], chosen: null, sheet: null, status: { kind: 'waiting' } };
+const NOTHING_TO_GRADE: Grading = {
+  files: [],
+  lessons: [],
+  chosen: null,
+  sheet: null,
+  column: null,
+  typedLesson: '',
+  lateDrop: null,
+  status: { kind: 'waiting' },
+};
 
 export const gradingStore = createStore<Grading>()(() => NOTHING_TO_GRADE);
 
 /** Incremented to cancel the grading that is running. */
 let gradingId = 0;
 
-export function closeGrading(): void {
+export const hasGradingWork = ({ files, chosen, sheet }: Grading): boolean =>
+  files.length > 0 || chosen !== null || sheet !== null;
+
+const TABLE_IS_KEPT = later`The table of grades is kept`;
+
+export function clearGrading(): void {
+  const notice = pageStore.getState().notices.find(({ title }) => title === t(TABLE_IS_KEPT));
+  if (notice) dismissNotice(pageStore, notice.id);
   gradingId++;
   gradingStore.setState(NOTHING_TO_GRADE);
-  openDialog(null);
 }
+
+/** The dialog may have been closed by mistake, so a notice leads back to its table. */
+export function closeGrading(): void {
+  openDialog(null);
+  if (gradingStore.getState().files.length === 0) return;
+  notify(pageStore, {
+    tone: 'info',
+    title: t(TABLE_IS_KEPT),
+    detail: t`It stays until you clear it, or reload or close this page.`,
+    action: { label: t`Show the table`, run: () => openDialog('grade') },
+  });
+}
+
+// The table has texts in the language in which it was made.
+pageStore.subscribe(
+  ({ language }) => language,
+  () => void grade(),
+);
 
 function lessonOf(text: string): Assignment | null {
   const assignment = ownAssignment(text);
@@ -92,6 +133,8 @@ export async function chooseSheet(file: File): Promise<boolean> {
 
 /** The files are added to the earlier ones. A lesson or a sheet among them is the lecturer's, unless a student has handed it in. */
 export async function gradeDroppedFiles(dropped: readonly DroppedFile[]): Promise<void> {
+  const isLate = pageStore.getState().dialog !== 'grade' && hasGradingWork(gradingStore.getState());
+  gradingStore.setState({ lateDrop: isLate ? dropped : null });
   openDialog('grade');
   const [files, lessons]: [HandInFile[], Assignment[]] = [[], []];
   for (const one of dropped.filter(({ path }) => !isSystemPath(path))) {
@@ -108,6 +151,12 @@ export async function gradeDroppedFiles(dropped: readonly DroppedFile[]): Promis
   if (files.length === 0 && lessons[0]) gradingStore.setState({ chosen: lessons[0] });
   else gradingStore.setState((old) => ({ files: addFiles(old.files, files), lessons: [...lessons, ...old.lessons] }));
   await grade();
+}
+
+/** Forgets all earlier files, with their lesson and sheet. */
+export function gradeOnly(dropped: readonly DroppedFile[]): void {
+  clearGrading();
+  void gradeDroppedFiles(dropped);
 }
 
 export function removeGradedFile(shown: Grades, removed: HandInFile): void {

@@ -8,18 +8,23 @@ import { gradesCsv } from '../../../homework/gradeTable.ts';
 import { t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import {
+  clearGrading,
   closeGrading,
   gradeAgainst,
   gradeDroppedFiles,
+  gradeOnly,
   gradingStore,
+  hasGradingWork,
   removeGradedFile,
 } from '../../app/files/grading.ts';
+import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { GradesView } from './GradesView.tsx';
 import './homework.css';
 
 export default function Grade() {
-  const { files, chosen, sheet, status } = useStore(gradingStore);
+  const grading = useStore(gradingStore);
+  const { files, chosen, sheet, lateDrop, status } = grading;
   const grades = status.kind === 'graded' ? status.grades : null;
   const hasStudents = grades !== null && grades.students.length > 0;
   const hasIds = grades?.students.some(({ submitter }) => submitter);
@@ -32,6 +37,9 @@ export default function Grade() {
   };
   const buttons = (
     <>
+      {hasGradingWork(grading) && (
+        <Button className="bare grade-clear" onClick={clearGrading}>{t`Clear [as the table of grades]`}</Button>
+      )}
       <FilePicker isFolder label={t`Choose a folder…`} />
       <FilePicker isMain={!hasStudents} label={t`Choose files…`} />
       {hasStudents && (
@@ -43,6 +51,12 @@ export default function Grade() {
   );
   return (
     <Dialog title={t`Grade homework`} className="grade" onClose={closeGrading} foot={buttons}>
+      {lateDrop && (
+        <div className="homework-note grade-late">
+          <p>{t`The new files were added to your earlier grading.`}</p>
+          <Button onClick={() => gradeOnly(lateDrop)}>{t`Grade only the new files`}</Button>
+        </div>
+      )}
       <div ref={summary} role="status" tabIndex={-1}>
         {status.kind === 'waiting' && (
           <div className="grade-drop">
@@ -101,7 +115,7 @@ function FilePicker(props: { readonly label: string; readonly isFolder?: boolean
 }
 
 function OtherLesson({ isOpen }: { readonly isOpen: boolean }) {
-  const [text, setText] = useState('');
+  const text = useStore(gradingStore, ({ typedLesson }) => typedLesson);
   const [problem, setProblem] = useState<string | null>(null);
   const use = (submit: FormEvent) => {
     submit.preventDefault();
@@ -113,7 +127,12 @@ function OtherLesson({ isOpen }: { readonly isOpen: boolean }) {
       <form onSubmit={use}>
         <label className="homework-field">
           {t`Its link for students, or an id such as quiz-elections`}
-          <input className="field" spellCheck={false} value={text} onChange={({ target }) => setText(target.value)} />
+          <input
+            className="field"
+            spellCheck={false}
+            value={text}
+            onChange={({ target }) => gradingStore.setState({ typedLesson: target.value })}
+          />
         </label>
         <button type="submit" className="button">{t`Use this lesson`}</button>
       </form>

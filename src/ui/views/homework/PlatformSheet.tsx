@@ -4,10 +4,11 @@ import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
 import type { Grades } from '../../../homework/grade.ts';
-import { notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
+import { type GradeSheetColumn, notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
+import { Button } from '../../widgets/Button.tsx';
 
 const HOW_TO_EXPORT = {
   Canvas: later`Export the gradebook in Canvas, and choose that file. You get it back with the grades, ready to import.`,
@@ -15,14 +16,16 @@ const HOW_TO_EXPORT = {
 } as const;
 
 export function PlatformSheet({ grades }: { readonly grades: Grades }) {
-  const { sheet } = useStore(gradingStore);
-  const [chosenTitle, setChosenTitle] = useState<string | null>(null);
+  const { sheet, column: chosenTitle } = useStore(gradingStore);
+  // The lecturer agrees to replace the grades that were listed, and not those of another column, sheet or table.
+  const [replaced, setReplaced] = useState<{ readonly column: GradeSheetColumn; readonly grades: Grades } | null>(null);
   const [isRefused, setRefused] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const platform = sheet?.platform ?? grades.students.find(({ submitter }) => submitter)?.submitter?.platform;
   if (!platform || grades.students.length === 0) return null;
   const column = sheet && ((chosenTitle && columnNamed(sheet, chosenTitle)) || obviousColumn(sheet, grades.title));
-  const filled = sheet && column && fillSheet(sheet, column, grades);
+  const mayReplace = replaced?.column === column && replaced.grades === grades;
+  const filled = sheet && column && fillSheet(sheet, column, grades, mayReplace);
   const question = sheet?.columns.length === 0 ? scaleText() : t`Which column of the sheet is for this homework?`;
   const heading = t`Grades for ${platform}`;
   return (
@@ -36,6 +39,13 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             <bdi>{file}</bdi> {message}
           </p>
         ))}
+        {filled && filled.differing > 0 && (
+          <div>
+            <Button onClick={() => setReplaced(mayReplace ? null : { column, grades })}>
+              {mayReplace ? t`Keep the sheet’s grades` : t`Replace the grades that differ`}
+            </Button>
+          </div>
+        )}
         {isRefused && (
           <p role="alert" className="homework-note problem">
             {notASheetText()}
@@ -47,7 +57,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
               className="field"
               aria-label={t`Column for the grades`}
               value={column?.title ?? ''}
-              onChange={({ target }) => setChosenTitle(target.value)}
+              onChange={({ target }) => gradingStore.setState({ column: target.value })}
             >
               <option value="" disabled>{t`Column for the grades`}</option>
               {sheet.columns.map(({ index, title }) => (

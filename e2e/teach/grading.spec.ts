@@ -1,0 +1,85 @@
+// The dialog for grading loses neither the lecturer's table nor a grade of their sheet.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { LESSON_TEXT, studentFile } from '../../src/homework/homework.fixture.ts';
+import { axeViolations } from '../support/axe.ts';
+import { expect, type Playground, test } from '../support/fixtures.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const rows = (page: Page) => page.getByRole('region', { name: 'Grades', exact: true }).locator('tbody tr');
+const column = (page: Page) => page.getByRole('combobox', { name: 'Column for the grades' });
+
+const book = (ada: string, bob: string) => `Student,ID,Logs (7),Votes (8)\nAda,11,1,${ada}\nBob,12,,${bob}\n`;
+
+function drop(page: Page, files: Record<string, string>) {
+  return page.evaluate((dropped) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(dropped)) dataTransfer.items.add(new File([text], name));
+    dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
+  }, files);
+}
+
+async function gradeClass({ page, open }: Playground) {
+  await open();
+  await drop(page, {
+    'ada_11_5_a.json': studentFile('Ada'),
+    'bob_12_6_a.json': studentFile('Bob'),
+    'lesson.raft': LESSON_TEXT,
+    'book.csv': book('2.5', ''),
+  });
+  await column(page).selectOption('Votes (8)');
+}
+
+async function saveSheet(page: Page) {
+  const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save the filled sheet').click()]);
+  return readFileSync(await saved.path(), 'utf8');
+}
+
+test('a different grade stays in the sheet until the lecturer replaces it', async ({ playground, page }) => {
+  await gradeClass(playground);
+  expect(await saveSheet(page)).toBe(book('2.5', '3'));
+  await expect(page.getByText('“Ada” already has the grade 2.5, which stays.')).toBeVisible();
+  expect(await axeViolations(playground, 'dialog')).toEqual([]);
+  await button(page, 'Replace the grades that differ').click();
+  expect(await saveSheet(page)).toBe(book('3', '3'));
+  await column(page).selectOption('Logs (7)');
+  await expect(page.getByText('“Ada” already has the grade 1, which stays.')).toBeVisible();
+  await column(page).selectOption('Votes (8)');
+  await drop(page, { 'book.csv': book('2', '') });
+  await expect(page.getByText('“Ada” already has the grade 2, which stays.')).toBeVisible();
+});
+
+test('the table outlasts every way of closing its dialog, until it’s cleared', async ({ playground, page }) => {
+  await gradeClass(playground);
+  await page.evaluate(() => history.pushState(null, '', location.href));
+  const ways = {
+    'a click beside it': () => page.mouse.click(5, 300),
+    Escape: () => page.keyboard.press('Escape'),
+    'its button': () => button(page, 'Close').click(),
+    Back: () => page.goBack(),
+  };
+  for (const [way, close] of Object.entries(ways)) {
+    await close();
+    await expect(page.getByRole('dialog'), way).toHaveCount(0);
+    await playground.command('Grade homework');
+    await expect(rows(page), way).toHaveCount(2);
+    await expect(column(page), way).toHaveValue('Votes (8)');
+  }
+  await page.keyboard.press('Escape');
+  await playground.command('Save or load your work');
+  await page.keyboard.press('Escape');
+  await playground.command('Grade homework');
+  await page.mouse.click(5, 300);
+  await button(page, 'Show the table').click();
+  await expect(rows(page)).toHaveCount(2);
+
+  await page.keyboard.press('Escape');
+  await drop(page, { 'cy.json': studentFile('Cy'), 'lesson.raft': LESSON_TEXT });
+  await expect(rows(page)).toHaveCount(3);
+  await button(page, 'Grade only the new files').click();
+  await expect(rows(page)).toHaveText(['Cy3/3']);
+  await expect(column(page)).toHaveCount(0);
+  await button(page, 'Clear').click();
+  await expect(page.getByText('Choose your students’ files, or drop them here')).toBeVisible();
+  await expect(page.getByText('The table of grades is kept')).toHaveCount(0);
+});
