@@ -151,7 +151,7 @@ const BESIDE_CHROMIUM: Checks = {
     await click('.task .code-editor');
     await driver.type('\nreturn Math.floor(servers / 2) + 1;');
     await click('button', 'Run the tests');
-    await sees('.task', 'Your code passes 4 cases and 1 lab test.');
+    await sees('.task', 'Your code passes 4 cases, all small inputs and 1 lab test.');
   },
 
   async 'a script runs as it is typed'({ driver, open, click, sees }) {

@@ -60,7 +60,7 @@ async function startLaterWorkers(visitor: Visitor, site: CourseSite, place: Plac
   await click('.task .code-editor');
   await driver.type('\nreturn Math.floor(servers / 2) + 1;');
   await click('button', 'Run the tests');
-  await sees('.task', 'Your code passes 4 cases and 1 lab test.');
+  await sees('.task', 'Your code passes 4 cases, all small inputs and 1 lab test.');
 }
 
 async function openCutFile(visitor: Visitor, site: CourseSite, place: Place): Promise<void> {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { LESSON_TEXT, studentFile } from '../../src/homework/homework.fixture.ts';
 import { axeViolations } from '../support/axe.ts';
+import { zh } from '../support/chinese.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -82,4 +83,19 @@ test('the table outlasts every way of closing its dialog, until it’s cleared',
   await button(page, 'Clear').click();
   await expect(page.getByText('Choose your students’ files, or drop them here')).toBeVisible();
   await expect(page.getByText('The table of grades is kept')).toHaveCount(0);
+});
+
+test('a kept table changes its language with the page', async ({ playground, page }) => {
+  await gradeClass(playground);
+  await page.keyboard.press('Escape');
+  await page.locator('.language-button').click();
+  await page.getByRole('menuitemradio', { name: '简体中文' }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(zh('Grade homework'));
+  await page
+    .getByRole('option', { name: zh('Grade homework') })
+    .first()
+    .click();
+  await expect(page.getByRole('columnheader', { name: '题目 1' })).toBeVisible();
 });

@@ -104,7 +104,8 @@ describe('in lab tests and random runs', LONG, () => {
     const numbers = numbersIn(args);
     if (rule === 'electionQuorum') return true;
     if (rule === 'majorityStores' && numbers.length > 5) return Math.max(...numbers) <= 1;
-    // With a window, a leader probes with term 0 for an entry that it has compacted. The paper's Raft has no such request.
+    // With a window, a leader probes with term 0 for an entry that it has compacted. The paper's Raft has no such
+    // request.
     const { prevLogIndex, prevLogTerm } = (args[1] ?? {}) as Fields;
     return Math.max(...numbers) <= 3 && !(prevLogTerm === 0 && prevLogIndex !== 0);
   }

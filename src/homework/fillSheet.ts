@@ -40,8 +40,8 @@ export const obviousColumn = (sheet: GradeSheet, lessonTitle: string): GradeShee
 export const filledSheetName = (name: string): string => name.replace(/(\.\w+)?$/, '-graded$1');
 
 /**
- * If the column has another maximum than the homework, the scores are scaled to it. A different grade in a cell may be the
- * lecturer's correction, so it stays unless `mayReplace`.
+ * If the column has another maximum than the homework, the scores are scaled to it. A different grade in a cell may be
+ * the lecturer's correction, so it stays unless `mayReplace`.
  */
 export function fillSheet(
   sheet: GradeSheet,

@@ -1,4 +1,5 @@
-// Code for the exercises: wrong rules that pass their cases and lab tests, and right rules that differ from the solutions.
+// Code for the exercises: wrong rules that pass their cases and lab tests, and right rules that differ from the
+// solutions.
 import type { UserRuleId } from '../model/raft/userRule.ts';
 
 const FOLLOW_COMMIT = 'return Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length);';

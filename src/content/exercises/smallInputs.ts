@@ -1,6 +1,6 @@
 // Lists every small input that an exercise's rule can get, with the right answers. An input that can't occur must never
-// fail a rule, so each list keeps to Raft's invariants. That means the paper's Raft with snapshots, as in the lab tests:
-// PreVote and etcd's conflict hints give some arguments another meaning than the exercises explain.
+// fail a rule, so each list keeps to Raft's invariants. That means the paper's Raft with snapshots, as in the lab
+// tests: PreVote and etcd's conflict hints give some arguments another meaning than the exercises explain.
 import type { UserRuleId } from '../../model/raft/userRule.ts';
 import type { RuleInput } from './cases.ts';
 import {
@@ -80,8 +80,9 @@ function* countVote(bound: Bound): Iterable<RuleInput> {
 }
 
 /**
- * A follower's snapshot is committed, so the leader's log has the same entries. The engine accepts a request at or before
- * the snapshot's end without asking the rule. Index 0 is listed anyway, because every Raft's first request has it.
+ * A follower's snapshot is committed, so the leader's log has the same entries. The engine accepts a request at or
+ * before the snapshot's end without asking the rule. Index 0 is listed anyway, because every Raft's first request has
+ * it.
  */
 function* acceptAppend(bound: Bound): Iterable<RuleInput> {
   for (const { leader, follower, shared } of listLogPairs(bound))
@@ -105,7 +106,9 @@ function* findConflict(bound: Bound): Iterable<RuleInput> {
         };
 }
 
-/** Returns where the leader's snapshot can end. To commit over a follower's entries, it needs an entry of a later term. */
+/**
+ * Returns where the leader's snapshot can end. To commit over a follower's entries, it needs an entry of a later term.
+ */
 function listLeaderBases(bound: Bound, { leader, follower, shared }: LogPair): number[] {
   const mayCommitAll = follower.length === shared + 1 || (leader.at(-1) ?? 0) > (follower.at(-1) ?? 0);
   return indexesUpTo(bound, mayCommitAll ? leader.length - 1 : shared);
@@ -136,8 +139,8 @@ function* backUpNext(bound: Bound): Iterable<RuleInput> {
 }
 
 /**
- * The follower has stored the entries by now. The engine never lowers a commitIndex, so all answers up to it do the same.
- * A log that ends in the leader's term matches to its end, so a rule may also commit that far.
+ * The follower has stored the entries by now. The engine never lowers a commitIndex, so all answers up to it do the
+ * same. A log that ends in the leader's term matches to its end, so a rule may also commit that far.
  */
 function* followCommit(bound: Bound): Iterable<RuleInput> {
   const logs = listLogs(bound);
@@ -191,7 +194,9 @@ function* mayCommit(bound: Bound): Iterable<RuleInput> {
   }
 }
 
-/** The snapshot agrees with the follower's committed entries, and with its whole log if that ends in the leader's term. */
+/**
+ * The snapshot agrees with the follower's committed entries, and with its whole log if that ends in the leader's term.
+ */
 function* acceptSnapshot(bound: Bound): Iterable<RuleInput> {
   for (const server of listServers(bound, 'follower')) {
     const { currentTerm, commitIndex, log } = server;

@@ -13,8 +13,8 @@ import { currentLessonId } from './route.ts';
 const ENGINE_WITHOUT_REVISION = 6;
 
 /**
- * Saves the reader's position. The last stop marks a lesson as finished, and a quiz only if it was passed. A puzzle gets
- * its tick from `tickOwnWins`.
+ * Saves the reader's position. The last stop marks a lesson as finished, and a quiz only if it was passed. A puzzle
+ * gets its tick from `tickOwnWins`.
  */
 export function saveLessonBookmark(open: Pick<PageState, 'preset' | 'scenario'>, stop: number, isOver: boolean): void {
   const lesson = currentLessonId(open);

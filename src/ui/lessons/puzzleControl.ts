@@ -68,8 +68,8 @@ export function selectNextMove(state: PageState): Command | null {
 }
 
 /**
- * Gives a built-in puzzle its tick when the reader's own move wins it. The next move of the solution or of a link doesn't
- * count, and neither does opening a run that is won. Returns a function that stops this.
+ * Gives a built-in puzzle its tick when the reader's own move wins it. The next move of the solution or of a link
+ * doesn't count, and neither does opening a run that is won. Returns a function that stops this.
  */
 export function tickOwnWins(): () => void {
   return pageStore.subscribe((state, before) => {

@@ -29,7 +29,9 @@ export interface LostTick {
   readonly failure: FailedCase | string;
 }
 
-/** Lost ticks aren't stored. Each visit finds them again, and so can show their failing input until the code is changed. */
+/**
+ * Lost ticks aren't stored. Each visit finds them again, and so can show their failing input until the code is changed.
+ */
 export const lostTicksStore = createStore<Readonly<Partial<Record<UserRuleId, LostTick>>>>()(() => ({}));
 
 let lastCheck: Promise<void> = Promise.resolve();
