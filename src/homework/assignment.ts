@@ -70,12 +70,13 @@ export function ownAssignment(text: string): Extract<Assignment, { kind: 'lesson
   return { kind: 'lesson', scenario: read.scenario, versions };
 }
 
-/** Returns what a file says about its lesson. A file from before the lesson's migration gets the migrated revision. */
+/** Returns what a file says about its lesson. A file from before engine 10 gets today's revision of what it has seen. */
 export function currentLesson(assignment: Assignment, { engine, lesson }: HandIn): HandInLesson {
   if (assignment.kind !== 'lesson' || !needsMigration(engine) || lesson.revision === null) return lesson;
-  const versions = [assignment.scenario, ...(assignment.versions?.values() ?? [])];
-  const migrated = versions.find((version) => formerRevision(version) === lesson.revision);
-  return migrated ? { ...lesson, revision: lessonRevision(migrated) } : lesson;
+  // A migrated version has the same former revision as its original, and comes before it.
+  const versions = [...(assignment.versions?.values() ?? []), assignment.scenario];
+  const seen = versions.find((version) => formerRevision(version) === lesson.revision);
+  return seen ? { ...lesson, revision: lessonRevision(seen) } : lesson;
 }
 
 export function assignmentTitle(assignment: Assignment): string {

@@ -40,6 +40,11 @@ end
 
 export const LESSON = builtInScenario(LESSON_TEXT);
 
+/** The same lesson with comments of every form, each of which has the word "secret". */
+export const COMMENTED_TEXT = LESSON_TEXT.replace('nodes 3', '# secret\nnodes 3\n＃ secret')
+  .replace('choice One', 'choice One # secret')
+  .replace('solve crash n2', 'solve crash n2#secret');
+
 /** A student who gets everything right. */
 export const RIGHT_ANSWERS: HandIn['answers'] = [
   { stop: 2, choice: 1, moves: [] },

@@ -17,7 +17,7 @@ import { printSelection } from '../scenario/printValues.ts';
 import { type Phrase, setupCounts } from '../scenario/reader.ts';
 import { applyEdits, type Edit } from '../scenario/sourceText.ts';
 import { type Link, textOfLink } from './link.ts';
-import { withFormerRevision } from './studentLink.ts';
+import { formerRevision, textRevision, withFormerRevision } from './studentLink.ts';
 
 /** The link must have gone through `upgradeLink`. No built-in text needs a rewrite, so a preset keeps its id. */
 export function migrateLink(link: Link): Link {
@@ -31,7 +31,13 @@ export function migrateLink(link: Link): Link {
 export function migrateLesson(text: string): string {
   const migrated = migrateText(text);
   const read = migrated === text ? null : parse(migrated);
-  return read?.ok && countStops(read.scenario.script) > 0 ? withFormerRevision(migrated, text) : migrated;
+  if (!read?.ok || countStops(read.scenario.script) === 0) return migrated;
+  const original = parse(text);
+  // A line of the original may be an error today.
+  const former = original.ok
+    ? formerRevision(original.scenario)
+    : textRevision(text.split(/^\s*by\s+hand\b/im)[0] ?? '');
+  return withFormerRevision(read.scenario, former).source ?? migrated;
 }
 
 /** Migrates a student's moves, which are lines of `by hand`. */

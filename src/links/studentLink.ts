@@ -4,12 +4,12 @@ import { ENGINE_VERSION } from '../model/base/version.ts';
 import { withoutLinesByHand } from '../model/scenario/byHand.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE, isForStudents } from '../scenario/forStudents.ts';
-import { scenarioSourceText } from '../scenario/sourceText.ts';
+import { scenarioSourceText, withoutComments } from '../scenario/sourceText.ts';
 import { type Link, linkSource, revisionOf } from './link.ts';
 
-/** Builds a link that opens a lesson at its first stop. It omits the author's commands and view, so it reveals no answers. */
+/** Builds a link that opens a lesson at its first stop. It omits the author's commands, comments and view. */
 export function firstStopLink(scenario: Scenario, preset: string | null = null): Link {
-  const source = linkSource(withoutLinesByHand(scenario), preset);
+  const source = linkSource(withoutLinesByHand(withoutAuthorsComments(scenario)), preset);
   return {
     engine: ENGINE_VERSION,
     ...source,
@@ -29,31 +29,50 @@ export function studentLink(scenario: Scenario, preset: string | null = null): L
   return { ...link, text: `${link.text.trimEnd()}\n${FOR_STUDENTS_LINE}\n`.trimStart() };
 }
 
-/** Identifies a version of a lesson. Users' commands, indentation, empty lines and lines with only a comment don't count. */
-export function lessonRevision(scenario: Scenario): string {
-  return textRevision(scenarioSourceText(withoutLinesByHand(scenario)));
+/** A lesson's revision today, and the one that files and tries from before engine 10 name. */
+interface Revisions {
+  readonly now: string;
+  readonly former: string;
 }
 
-/** The `lessonRevision` of a text without users' commands. */
+/** The mark of a lesson whose text was rewritten. It names both revisions, so that it stops counting after an edit. */
+const REVISION_MARKS = /^# raft-playground: revision ([\w-]{4}) was ([\w-]{4})$/gm;
+
+/** They cost two parses, and the page asks for them at every stop. */
+const knownRevisions = new WeakMap<Scenario, Revisions>();
+
+function findRevisions(scenario: Scenario): Revisions {
+  const known = knownRevisions.get(scenario);
+  if (known) return known;
+  const text = scenarioSourceText(withoutLinesByHand(scenario));
+  const now = textRevision(withoutComments(text));
+  const mark = [...text.matchAll(REVISION_MARKS)].findLast(([, revision]) => revision === now);
+  const revisions = { now, former: mark?.[2] ?? textRevision(text) };
+  knownRevisions.set(scenario, revisions);
+  return revisions;
+}
+
+/** Identifies a version of a lesson. Users' commands, indentation, empty lines and comments don't count. */
+export const lessonRevision = (scenario: Scenario): string => findRevisions(scenario).now;
+
+/** Returns the lesson's revision before engine 10. That was of the text as written, with the comments after its commands. */
+export const formerRevision = (scenario: Scenario): string => findRevisions(scenario).former;
+
+/** Returns the checksum of a text without indentation, empty lines and lines that begin with `#`. */
 export function textRevision(text: string): string {
   const lines = text.split('\n').map((line) => line.trim());
   return revisionOf(lines.filter((line) => line !== '' && !line.startsWith('#')).join('\n'));
 }
 
-/** The comment that a migrated lesson ends with. It names both revisions, so that it stops counting after an edit. */
-const FORMER_REVISION = /\n# raft-playground: revision ([\w-]{4}) was ([\w-]{4})$/m;
-
-const withoutByHand = (text: string): string => text.split(/^\s*by\s+hand\b/im)[0] ?? text;
-
-/** Marks the text of a migrated lesson with the revision that it had as `former`. */
-export function withFormerRevision(text: string, former: string): string {
-  const now = textRevision(withoutByHand(text));
-  const before = textRevision(withoutByHand(former));
-  return now === before ? text : `${text.trimEnd()}\n# raft-playground: revision ${now} was ${before}\n`;
+/** Gives a rewritten lesson the `formerRevision` of its original. */
+export function withFormerRevision(lesson: Scenario, former: string): Scenario {
+  if (formerRevision(lesson) === former) return lesson;
+  const mark = `# raft-playground: revision ${lessonRevision(lesson)} was ${former}`;
+  return { ...lesson, source: `${lesson.source?.trimEnd()}\n${mark}\n` };
 }
 
-/** Returns the revision that a lesson had before its migration, or null if it hasn't been migrated. */
-export function formerRevision(scenario: Scenario): string | null {
-  const [, now, before] = FORMER_REVISION.exec(scenario.source ?? '') ?? [];
-  return before !== undefined && now === lessonRevision(scenario) ? before : null;
+/** Returns a lesson as its readers get it. It's the same homework. */
+export function withoutAuthorsComments(lesson: Scenario): Scenario {
+  const source = lesson.source && withoutComments(lesson.source);
+  return source === lesson.source ? lesson : withFormerRevision({ ...lesson, source }, formerRevision(lesson));
 }

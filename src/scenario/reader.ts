@@ -70,7 +70,7 @@ export interface TextPart {
   readonly count: number;
 }
 
-/** A piece of a statement with its position, for a program that rewrites texts. */
+/** A piece of a line with its position, for a program that rewrites texts. */
 export type Phrase = { readonly start: number; readonly end: number } & PhraseBody;
 
 type PhraseBody =
@@ -80,7 +80,9 @@ type PhraseBody =
   /** A selector or noun that a space doesn't separate from the next one. */
   | { readonly kind: 'joined' }
   /** A text or value that needs quotes, because it reads like a selector. */
-  | { readonly kind: 'unquoted'; readonly text: string };
+  | { readonly kind: 'unquoted'; readonly text: string }
+  /** What a line has after its last token: blanks, or a comment. */
+  | { readonly kind: 'tail' };
 
 /** The parser's state: its position in the text, and the names and errors found so far. */
 export interface Reader {
@@ -181,6 +183,7 @@ export function takeValue(reader: Reader, what: ExpectedName): Token {
 /** Consumes and returns the next token. */
 export function takeToken(reader: Reader): Token {
   const token = peek(reader);
+  if (token.kind === 'newline') reader.phrases?.push({ kind: 'tail', start: reader.offset, end: token.offset });
   moveTo(reader, token.offset + token.length);
   if (token.kind === 'newline') {
     reader.line++;

@@ -8,7 +8,7 @@ import { userRulesIn } from '../model/scenario/walkScript.ts';
 import { scenarioArbitrary, setupArbitrary } from './arbitrary.fixture.ts';
 import { parse } from './parse.ts';
 import { print } from './print.ts';
-import { reparse, scenarioSourceText } from './sourceText.ts';
+import { reparse, scenarioSourceText, withoutComments } from './sourceText.ts';
 
 function parsed(text: string): Scenario {
   const result = parse(text);
@@ -50,6 +50,34 @@ const comments = (text: string) => text.match(/# (above|behind) \d+/g) ?? [];
 const withoutCode = scenarioArbitrary.filter((scenario) => userRulesIn(scenario).length === 0);
 
 const written = fc.tuple(withoutCode, habits).map(([scenario, how]) => laidOut(print(scenario), how));
+
+describe('a text without its comments', () => {
+  for (const [part, suite] of propertySuites({ seed: 12, numRuns: 60 }))
+    it('is the same scenario, on the same lines', suite, () => {
+      fc.assert(
+        fc.property(written, (text) => {
+          const plain = withoutComments(text);
+          expect(comments(plain)).toEqual([]);
+          expect({ ...parsed(plain), source: text }).toEqual(parsed(text));
+        }),
+        part,
+      );
+    });
+
+  it.each([
+    'call c1 put x "a # b"',
+    'call c1 put x “a # b”',
+    'call c1 put x a＃b',
+    'stop Server n#1 and ＃2',
+    'stop "Server # 1"',
+    'job custom "function map() { return \'#\' } // #\\nfunction reduce() {}"',
+    'rule electionQuorum {\n  // # of servers\n  class A {\n    #votes = 2; # \n  }\n  return 2;\n}\nheal',
+    '# raft-playground: for students\nheal',
+  ])('keeps the # in %j', (lines) => {
+    const plain = withoutComments(`＃ first\nraft 1#\n${lines} # last`);
+    expect(plain.trim()).toBe(`raft 1\n${lines}`);
+  });
+});
 
 describe('the text of a scenario', () => {
   for (const [part, suite] of propertySuites({ seed: 10, numRuns: 60 }))

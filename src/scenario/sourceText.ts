@@ -4,7 +4,7 @@
 import { type LineByHand, linesByHand } from '../model/scenario/byHand.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import type { Setup } from '../model/scenario/setup.ts';
-import { type ParseResult, parse, parseWithParts } from './parse.ts';
+import { listPhrases, type ParseResult, parse, parseWithParts } from './parse.ts';
 import { print, printLinesByHand } from './print.ts';
 import type { TextPart } from './reader.ts';
 import { diffSetup } from './setupLines.ts';
@@ -147,6 +147,20 @@ function insertLines(source: string, { end }: TextPart, lines: readonly string[]
   // The closing brace of code must be alone on its line, and a note would take the rest of the line as its text.
   const needsBreak = /\n\}$|^@\S+ note /.test(lines.at(-1) ?? '') && !/^(\n|$)/.test(source.slice(place));
   return { start: place, end: place, text: lines.map((line) => `\n${line}`).join('') + (needsBreak ? '\n' : '') };
+}
+
+/**
+ * Returns a text without its comments, except for the page's own marks. All lines keep their numbers. The text must have
+ * no errors, because only the parser can tell a comment from a `#` in code, a value or a caption.
+ */
+export function withoutComments(text: string): string {
+  if (!/[#＃]/.test(text)) return text;
+  const edits = listPhrases(`${text}\n`)
+    .filter(
+      ({ kind, start, end }) => kind === 'tail' && /^(?!# raft-playground: )[^#＃]*[#＃]/.test(text.slice(start, end)),
+    )
+    .map((comment) => ({ ...comment, text: '' }));
+  return applyEdits(text, edits);
 }
 
 export function applyEdits(source: string, edits: readonly Edit[]): string {

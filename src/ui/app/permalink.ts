@@ -17,6 +17,7 @@ import { isCurrentLink, type LinkedTexts, upgradeLink } from '../../links/linkTa
 import { linkChecksum } from '../../links/packing.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
+import { withoutAuthorsComments } from '../../links/studentLink.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
 import { ENGINE_VERSION, needsMigration } from '../../model/base/version.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
@@ -79,10 +80,17 @@ export function currentLink(state: PageState): Link {
   };
 }
 
+/** Like `currentLink`, but for other people. A lesson keeps its author's comments only in Play, which shows its text. */
+export function sharedLink(state: PageState): Link {
+  const { scenario } = state;
+  const isLesson = isForStudents(scenario) || (selectArea(state) === 'learn' && countStops(scenario.script) > 0);
+  return currentLink(isLesson ? { ...state, scenario: withoutAuthorsComments(scenario) } : state);
+}
+
 /** Returns the full URL of the current moment, or of the drawn logs that are open. */
 export function currentShareUrl(state: PageState): string {
   const sheet = selectOpenSheet(state);
-  return urlWithFragment(`#${sheet ? encodeSheetLink(sheet) : encodeLink(currentLink(state))}`);
+  return urlWithFragment(`#${sheet ? encodeSheetLink(sheet) : encodeLink(sharedLink(state))}`);
 }
 
 /** Returns this page's URL with `link` as its fragment. `link` begins with `#`. */

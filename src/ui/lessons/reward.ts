@@ -1,5 +1,6 @@
 // The reward for breaking a rule of Raft: what the reader did, what broke, and a link to the replay.
 import { DEFAULT_LINK_VIEW, encodeLink, linkSource } from '../../links/link.ts';
+import { withoutAuthorsComments } from '../../links/studentLink.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
 import { type InvariantText, invariantById } from '../../wording/rules/invariants.ts';
@@ -28,7 +29,7 @@ export function violationRewardOf(state: PageState): ViolationReward | null {
   const start = milestones.findLast(({ kind, step }) => kind === 'stop' && step < goal.step) ?? goal;
   const link = encodeLink({
     engine: ENGINE_VERSION,
-    ...linkSource({ ...scenario, userCommands }, preset, world.job),
+    ...linkSource({ ...withoutAuthorsComments(scenario), userCommands }, preset, world.job),
     cursor: { step: start.step, tick: start.at },
     view: DEFAULT_LINK_VIEW,
     fingerprint: null,

@@ -3,7 +3,7 @@ import { decodeLink } from '../../../links/link.ts';
 import { FOR_STUDENTS_LINE } from '../../../scenario/forStudents.ts';
 import { pageOf, read, testSession } from '../../session/page.fixture.ts';
 import type { PageState } from '../../store/store.ts';
-import { openLink } from '../permalink.ts';
+import { currentLink, openLink, sharedLink } from '../permalink.ts';
 import { addressFragment, MAX_ADDRESS_CHARS } from './address.ts';
 
 function stateAt(step: number, script = 'timeout n1'): PageState {
@@ -39,6 +39,18 @@ it.each([
 it('names no moment if the link is too long', () => {
   const noise = Array.from({ length: MAX_ADDRESS_CHARS / 4 }, (_, i) => `# ${Math.sin(i).toString(36)}`);
   expect(addressFragment(stateAt(1, noise.join('\n')))).toBe('');
+});
+
+it.each([
+  ['lesson', 'stop Look.', false],
+  ['play', 'stop Look.', true],
+  ['play', `stop Look.\n${FOR_STUDENTS_LINE}`, false],
+  ['lesson', 'heal', true],
+] as const)('on the screen %s, has the comments of %j: %s', (kind, script, hasComments) => {
+  const state = { ...stateAt(0, `wait 1 # secret\n${script}`), screen: { kind } };
+  for (const link of [linkIn(state), sharedLink(state)]) expect(link!.text.includes('secret')).toBe(hasComments);
+  // A reload must lose nothing.
+  expect(currentLink(state).text).toContain('secret');
 });
 
 it('keeps the link that a teacher gave out', () => {

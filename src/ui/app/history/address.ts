@@ -6,7 +6,7 @@ import { isForStudents } from '../../../scenario/forStudents.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { selectArea, selectOpenSheet } from '../../store/selectors.ts';
 import type { PageState } from '../../store/store.ts';
-import { currentLink } from '../permalink.ts';
+import { sharedLink } from '../permalink.ts';
 
 /** Keeps the browser's history small, and the address one that can be copied whole. Share also offers longer links. */
 export const MAX_ADDRESS_CHARS = 16_000;
@@ -24,5 +24,5 @@ function linkOf(state: PageState): string | null {
   if (world === null || selectArea(state) === 'debug' || recording !== null || isPreview) return null;
   // Homework keeps the link that the teacher gave out. A chapter's test has no link, because its text has the answers.
   if (isForStudents(scenario)) return encodeLink(studentLink(scenario, preset));
-  return selectIsSourceHidden(state) || playing || searching !== null ? null : encodeLink(currentLink(state));
+  return selectIsSourceHidden(state) || playing || searching !== null ? null : encodeLink(sharedLink(state));
 }

@@ -17,7 +17,7 @@ import { count, secondsText } from '../../../wording/text/richText.ts';
 import { ASK_NEXT_ACTION, selectMayAsk } from '../../actions/pageActions.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { session } from '../../app/pageSession.ts';
-import { currentLink, urlWithFragment } from '../../app/permalink.ts';
+import { sharedLink, urlWithFragment } from '../../app/permalink.ts';
 import { selectIsSourceHidden } from '../../lessons/hiddenSource.ts';
 import { runFocus } from '../../lessons/runFocus.ts';
 import { findRevealedTask } from '../../lessons/spoiledTask.ts';
@@ -191,7 +191,7 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
   const lacksText = selectArea(state) === 'play' && selectIsTextAhead(state);
   const mayLecture = isLesson && !selectIsSourceHidden(state);
   const kinds: readonly LinkKind[] = mayLecture ? ['students', 'lecture', 'moment'] : ['students', 'moment'];
-  const place = kind === 'moment' ? currentLink(state) : firstStopLink(scenario, state.preset);
+  const place = kind === 'moment' ? sharedLink(state) : firstStopLink(scenario, state.preset);
   const link = { students: studentLink(scenario, state.preset), lecture: asLectureLink(place), moment: place }[kind];
   const [embedsHomework, setEmbedsHomework] = useState(false);
   const embedded = mayLecture && !(kind === 'students' && embedsHomework) ? asLectureLink(place) : link;

@@ -1,10 +1,12 @@
 // Decides what the form for a question shows. Each run has its own draft. The words follow edits and Undo, as a copy
 // for the changed run. The marked answer holds only for the run and the moment that it was marked for.
 import { encodeLink, revisionOf, scenarioOfLink } from '../../../links/link.ts';
-import { lessonRevision } from '../../../links/studentLink.ts';
+import { textRevision } from '../../../links/studentLink.ts';
+import { withoutLinesByHand } from '../../../model/scenario/byHand.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { parse } from '../../../scenario/parse.ts';
 import { printUserCommand } from '../../../scenario/print.ts';
+import { scenarioSourceText } from '../../../scenario/sourceText.ts';
 import { currentLink } from '../../app/permalink.ts';
 import { type OwnRun, ownRunOf } from '../../lessons/ownRun.ts';
 import {
@@ -31,8 +33,11 @@ export interface AskedRun extends OwnRun {
 
 const EMPTY: FormContents = { text: '', choices: ['', '', '', ''], right: null, reason: '', given: null };
 
-const runChecksum = (scenario: Scenario, commands = scenario.userCommands.length): string =>
-  revisionOf([lessonRevision(scenario), ...scenario.userCommands.slice(0, commands).map(printUserCommand)].join('\n'));
+/** Stored drafts name their run by this, so it must never change. */
+function runChecksum(scenario: Scenario, commands = scenario.userCommands.length): string {
+  const script = textRevision(scenarioSourceText(withoutLinesByHand(scenario)));
+  return revisionOf([script, ...scenario.userCommands.slice(0, commands).map(printUserCommand)].join('\n'));
+}
 
 /** Returns the run shown, with the end that it had when its draft was stored, unless the user has played further since. */
 export function askedRun(state: PageState): AskedRun {
