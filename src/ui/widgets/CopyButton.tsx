@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../translations/translate.ts';
 import { Button } from './Button.tsx';
+import { CopyLabel } from './CopyLabel.tsx';
 import { copyText } from './copy.ts';
 
 /** `text` is called when the button is pressed. */
@@ -22,7 +23,7 @@ export function CopyButton({
   }
   return (
     <Button className={className} onClick={copy}>
-      {isCopied ? t`Copied` : label}
+      <CopyLabel label={label} isCopied={isCopied} />
     </Button>
   );
 }

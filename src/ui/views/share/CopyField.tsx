@@ -4,6 +4,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { Button } from '../../widgets/Button.tsx';
+import { CopyLabel } from '../../widgets/CopyLabel.tsx';
 import { copyText } from '../../widgets/copy.ts';
 
 /** How long "Copied" is shown. */
@@ -50,7 +51,7 @@ export function CopyField(props: {
       <div className="copy-line">
         <Button onClick={() => void copy()}>
           {copyState === 'copied' ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
-          {copyState === 'copied' ? t`Copied` : button}
+          <CopyLabel label={button} isCopied={copyState === 'copied'} />
         </Button>
         {advice && <span className="muted">{advice}</span>}
       </div>

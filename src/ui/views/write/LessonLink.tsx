@@ -10,6 +10,7 @@ import { t } from '../../../translations/translate.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
+import { CopyLabel } from '../../widgets/CopyLabel.tsx';
 import { copyText } from '../../widgets/copy.ts';
 
 interface Props {
@@ -38,7 +39,7 @@ export function LessonLink({ kind, text, isReady }: Props): ReactNode {
       onClick={() => void copy()}
     >
       {copied === text ? <Check aria-hidden /> : <Link2 aria-hidden />}
-      <span>{copied === text ? t`Link copied` : label}</span>
+      <CopyLabel label={label} copiedLabel={t`Link copied`} isCopied={copied === text} />
     </Button>
   );
 }
