@@ -25,10 +25,13 @@ test('offline.html leaves its name and query to the host, and offers only what o
   await page.goto(url);
   await expect(page.locator('.lesson-text')).toBeVisible();
   await button(page, 'Share this moment').click();
-  expect(await offeredLink(page)).toContain(`${url}#v=1&`);
   for (const name of ['More', 'Embed in a web page', 'Save as a file'])
     await page.getByRole('dialog').getByText(name, { exact: true }).click();
-  expect(await page.getByLabel(/^HTML code/).inputValue()).toContain('token=x~y&amp;embed#');
+  expect(await offeredLink(page)).toContain('question-split-brain.html#v=1&');
+  await expect(page.getByLabel(/^HTML code/)).toHaveValue(/\.html\?embed#/);
+  await page.getByRole('checkbox', { name: /after “\?”/ }).check();
+  expect(await offeredLink(page)).toContain(`${url}#v=1&`);
+  await expect(page.getByLabel(/^HTML code/)).toHaveValue(/token=x~y&amp;embed#/);
   await expect(button(page, 'HTML')).toBeDisabled();
   await expect(page.getByRole('dialog')).toContainText('only the full site saves another');
 
@@ -48,6 +51,27 @@ test('offline.html leaves its name and query to the host, and offers only what o
     await arrow.focus();
     await expect(arrow).toHaveAttribute('href', /token=x~y#v=1&.*&lang=zh/);
   });
+});
+
+test('no copied link has the host’s query, but the address keeps it', async ({ playground, page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const url = site.upload('/lesson.html?token=secret', singleFile());
+  const copied = async (name: string): Promise<string | undefined> => {
+    await page.evaluate(() => navigator.clipboard.writeText(''));
+    await button(page, name).click();
+    await expect(page.getByRole('button', { name: /^(Link c|C)opied$/ })).toBeVisible();
+    return (await page.evaluate(() => navigator.clipboard.readText())).split('#')[0];
+  };
+  await page.goto(`${url}#v=1&p=leader-crash&at=9.202`);
+  await button(page, 'Share this moment').click();
+  expect(await copied('Copy link')).toBe(url.split('?')[0]);
+  await page.getByRole('checkbox', { name: /after “\?”/ }).check();
+  expect(await copied('Copy link')).toBe(url);
+
+  await page.reload();
+  await playground.menu('Write a lesson');
+  expect(await copied('Copy link for students')).toBe(url.split('?')[0]);
+  expect(page.url().split('#')[0]).toBe(url);
 });
 
 test('two lessons on one course page keep their own runs and tries', async ({ page }) => {

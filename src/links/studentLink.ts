@@ -73,6 +73,7 @@ export function withFormerRevision(lesson: Scenario, former: string): Scenario {
 
 /** Returns a lesson as its readers get it. It's the same homework. */
 export function withoutAuthorsComments(lesson: Scenario): Scenario {
-  const source = lesson.source && withoutComments(lesson.source);
+  if (lesson.source === undefined) return lesson;
+  const source = withoutComments(lesson.source);
   return source === lesson.source ? lesson : withFormerRevision({ ...lesson, source }, formerRevision(lesson));
 }

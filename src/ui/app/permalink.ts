@@ -41,7 +41,7 @@ import type { AreaId } from '../store/areas.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { decodeSelection, encodeSelection } from '../store/linkSelection.ts';
 import { selectHasDetails } from '../store/phoneDetails.ts';
-import { playgroundUrl } from '../store/saved/storage.ts';
+import { baseUrl, playgroundUrl } from '../store/saved/storage.ts';
 import { areaOfScreen } from '../store/screen.ts';
 import {
   selectAnnotations,
@@ -52,6 +52,7 @@ import {
 } from '../store/selectors.ts';
 import { countCommandsDone, isNote, notesAtMoment, selectCommandsJson, selectShared } from '../store/shared.ts';
 import type { SharedMoment } from '../store/sharedMoment.ts';
+import { sharedQuery } from '../store/sharedQuery.ts';
 import type { Notice, PageState, PageStore } from '../store/store.ts';
 import { isTab } from '../store/tabs.ts';
 import { setSheet, showArea, withTab } from '../store/view.ts';
@@ -87,14 +88,15 @@ export function sharedLink(state: PageState): Link {
   return currentLink(isLesson ? { ...state, scenario: withoutAuthorsComments(scenario) } : state);
 }
 
-/** Returns the full URL of the current moment, or of the drawn logs that are open. */
-export function currentShareUrl(state: PageState): string {
+/** Returns the link to the current moment, or to the drawn logs that are open, with its `#`. */
+export function sharedFragment(state: PageState): string {
   const sheet = selectOpenSheet(state);
-  return urlWithFragment(`#${sheet ? encodeSheetLink(sheet) : encodeLink(sharedLink(state))}`);
+  return `#${sheet ? encodeSheetLink(sheet) : encodeLink(sharedLink(state))}`;
 }
 
-/** Returns this page's URL with `link` as its fragment. `link` begins with `#`. */
-export const urlWithFragment = (link: string): string => playgroundUrl() + link;
+/** Returns this page's URL for other people, with `link` as its fragment. `link` begins with `#`. */
+export const urlWithFragment = (link: string): string =>
+  (sharedQuery.getState().isIncluded ? playgroundUrl() : baseUrl()) + link;
 
 /** Returns the number of the current lesson stop; null if there is none or the reader has changed the run. */
 function currentStop(state: PageState): number | null {

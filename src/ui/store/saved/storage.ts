@@ -14,9 +14,9 @@ export type ReadStorage = (slot: StorageKey) => string | null;
 export type TextStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** The playground's address, without query and fragment. The page of a question or lesson names it in `<base>`. */
-const baseUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
+export const baseUrl = (): string => document.baseURI.replace(/[?#].*$/s, '');
 
-/** The address that a link to this copy of the playground has before its `#`. */
+/** The address at which this user opens this copy of the playground, before any `#`. It isn't for other people. */
 export const playgroundUrl = (): string => baseUrl() + hostQuery();
 
 /** Tells the lessons of saved HTML files apart. The link's long text is left out, because its checksum remains. */

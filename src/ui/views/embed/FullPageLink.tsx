@@ -5,7 +5,7 @@ import type { SyntheticEvent } from 'react';
 import { languageInUrl } from '../../../links/linkLanguage.ts';
 import { t } from '../../../translations/translate.ts';
 import { showChartOfRun } from '../../actions/pageActions.ts';
-import { currentShareUrl } from '../../app/permalink.ts';
+import { sharedFragment } from '../../app/permalink.ts';
 import { playgroundUrl } from '../../store/saved/storage.ts';
 import { replayedSheet } from '../../store/screen.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
@@ -23,7 +23,8 @@ function inSameLanguage(address: string): string {
 /** Sets the link's address just before use, because the address changes with every step of the run. */
 function update({ currentTarget }: SyntheticEvent<HTMLAnchorElement>): void {
   const state = pageStore.getState();
-  if (state.world !== null || selectIsSheetOpen(state)) currentTarget.href = inSameLanguage(currentShareUrl(state));
+  if (state.world !== null || selectIsSheetOpen(state))
+    currentTarget.href = inSameLanguage(playgroundUrl() + sharedFragment(state));
 }
 
 /** A frame has no history, so the run of a dot needs a way back. */

@@ -9,6 +9,7 @@ import { restartLesson } from '../../lessons/lessonControl.ts';
 import { isLessonReplay } from '../../lessons/replay.ts';
 import { violationRewardOf } from '../../lessons/reward.ts';
 import { stateAtStop } from '../../lessons/rewind.ts';
+import { playgroundUrl } from '../../store/saved/storage.ts';
 import { usePage } from '../../store/store.ts';
 import { TextButton } from '../../widgets/Button.tsx';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
@@ -55,7 +56,7 @@ export default function RewardCard({ isOwn }: { readonly isOwn: boolean }) {
         ) : (
           <a
             className="text-button"
-            href={urlWithFragment(link)}
+            href={playgroundUrl() + link}
             target="_blank"
             rel="noreferrer"
           >{t`Watch it [as a replay]`}</a>

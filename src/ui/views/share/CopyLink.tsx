@@ -5,7 +5,9 @@ import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { useAnnouncement } from '../../announcer/announce.ts';
 import { Button } from '../../widgets/Button.tsx';
+import { CopyLabel } from '../../widgets/CopyLabel.tsx';
 import { copyText } from '../../widgets/copy.ts';
+import { HostQueryBox } from './HostQueryBox.tsx';
 
 interface CopyLinkProps {
   readonly url: string;
@@ -43,10 +45,11 @@ export function CopyLink({ url, finalUrl, children }: CopyLinkProps): ReactNode 
       <div className="copy-line">
         <Button type="submit" className="solid" value={url}>
           {isCopied ? <Check aria-hidden /> : <Link aria-hidden />}
-          <span>{isCopied ? t`Copied` : t`Copy link`}</span>
+          <CopyLabel label={t`Copy link`} isCopied={isCopied} />
         </Button>
         {advice && <span className="muted">{advice}</span>}
       </div>
+      <HostQueryBox />
       {url.startsWith('file:') && (
         <p className="share-note">{t`This link opens a file on your disk, so it works only on this computer.`}</p>
       )}

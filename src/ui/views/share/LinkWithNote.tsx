@@ -5,7 +5,7 @@ import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { countText } from '../../../translations/formats.ts';
 import { t } from '../../../translations/translate.ts';
 import { session } from '../../app/pageSession.ts';
-import { currentShareUrl } from '../../app/permalink.ts';
+import { sharedFragment, urlWithFragment } from '../../app/permalink.ts';
 import { isComposing } from '../../browser/isComposing.ts';
 import { selectAnnotations } from '../../store/selectors.ts';
 import { isNote, type Note, notesAtMoment } from '../../store/shared.ts';
@@ -54,7 +54,7 @@ export function LinkWithNote({ url, onSaved }: { readonly url: string; readonly 
   async function finalUrl(): Promise<string | null> {
     if (isTooLong) field.current?.focus();
     await saved.current;
-    return isTooLong ? null : currentShareUrl(pageStore.getState());
+    return isTooLong ? null : urlWithFragment(sharedFragment(pageStore.getState()));
   }
 
   return (

@@ -2,14 +2,15 @@
 
 import { Download } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { measurementWithText } from '../../../content/presets/measurements.ts';
 import { asLectureLink } from '../../../links/lectureLink.ts';
-import { encodeLink } from '../../../links/link.ts';
+import { encodeLink, textOfLink } from '../../../links/link.ts';
 import { encodeSheetLink } from '../../../links/sheetLink.ts';
 import { firstStopLink, studentLink } from '../../../links/studentLink.ts';
 import type { ChartSheet, Sheet } from '../../../model/drawing/sheet.ts';
 import { countStops } from '../../../model/scenario/director.ts';
-import { scenarioSourceText } from '../../../scenario/sourceText.ts';
+import { scenarioSourceText, withoutComments } from '../../../scenario/sourceText.ts';
 import { countText } from '../../../translations/formats.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { currentLanguage, later, t } from '../../../translations/translate.ts';
@@ -24,6 +25,7 @@ import { findRevealedTask } from '../../lessons/spoiledTask.ts';
 import { selectIsTextAhead, selectScriptText } from '../../script/scriptText.ts';
 import { questionForm } from '../../store/questionForm.ts';
 import { selectArea, selectOpenSheet, withUserCommands } from '../../store/selectors.ts';
+import { sharedQuery } from '../../store/sharedQuery.ts';
 import { linkWithLanguage } from '../../store/singleFile.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { openDialog } from '../../store/view.ts';
@@ -35,6 +37,7 @@ import { CopyField } from './CopyField.tsx';
 import { CopyLink } from './CopyLink.tsx';
 import { DrawingExport } from './DrawingExport.tsx';
 import { FileExport } from './FileExport.tsx';
+import { IfDraftAccepted } from './IfDraftAccepted.tsx';
 import { ImageExport } from './ImageExport.tsx';
 import { TextLeftOut } from './LinkContents.tsx';
 import { LinkWithNote } from './LinkWithNote.tsx';
@@ -45,6 +48,7 @@ import './share.css';
 
 /** Shares the moment at which the dialog was opened. Playback is paused while the dialog is open. */
 export default function Share() {
+  useStore(sharedQuery); // Every URL below depends on it.
   const sheet = usePage(selectOpenSheet);
   if (sheet?.kind === 'chart') return <ShareChart sheet={sheet} />;
   if (sheet?.kind === 'answer') return <ShareAnswer sheet={sheet} />;
@@ -158,7 +162,9 @@ function ShareMoment() {
       ) : isAsking && own && moment.world ? (
         <AskNext key={own.place} own={own} focus={runFocus(moment.world, moment.selection)} />
       ) : (
-        <Shared state={moment} onNote={update} />
+        <IfDraftAccepted run={moment}>
+          <Shared state={moment} onNote={update} />
+        </IfDraftAccepted>
       )}
     </Dialog>
   );
@@ -193,6 +199,8 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
   const kinds: readonly LinkKind[] = mayLecture ? ['students', 'lecture', 'moment'] : ['students', 'moment'];
   const place = kind === 'moment' ? sharedLink(state) : firstStopLink(scenario, state.preset);
   const link = { students: studentLink(scenario, state.preset), lecture: asLectureLink(place), moment: place }[kind];
+  const lacksComments =
+    isLesson && withoutComments(text) !== text && withoutComments(textOfLink(link)) === textOfLink(link);
   const [embedsHomework, setEmbedsHomework] = useState(false);
   const embedded = mayLecture && !(kind === 'students' && embedsHomework) ? asLectureLink(place) : link;
   const address = urlWithFragment(`#${encodeLink(link)}`);
@@ -235,7 +243,11 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
         <CopyLink url={sharedUrl(address)} />
       )}
       <p className="share-note">
-        {lacksText ? t`Nothing is uploaded.` : t`The link contains everything. Nothing is uploaded.`}
+        {lacksText
+          ? t`Nothing is uploaded.`
+          : lacksComments
+            ? t`The link contains everything except your comments. Nothing is uploaded.`
+            : t`The link contains everything. Nothing is uploaded.`}
       </p>
       <details className="share-text" onToggle={({ currentTarget }) => setHasPictures(currentTarget.open)}>
         <summary>{t`Picture or video`}</summary>
@@ -295,8 +307,8 @@ function useMoment(): readonly [state: PageState | null, update: () => void] {
         if (!gone) setState(pageStore.getState());
       });
     read();
-    // What was typed just before may become the run while the dialog is open.
-    const stop = pageStore.subscribe(({ lastEdit }) => lastEdit, read);
+    // What was typed just before may become the run, or the editor's preview, while the dialog is open.
+    const stop = pageStore.subscribe(({ isPreview, scenario, lastEdit }) => (isPreview ? scenario : lastEdit), read);
     return () => {
       gone = true;
       stop();

@@ -1,12 +1,13 @@
 // The lesson editor: the text, and a preview of the step at the cursor as students will see it.
 
 import { ListChecks, X } from 'lucide-react';
-import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { lessonTemplate } from '../../../content/lessons/template.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { Learn } from '../../lazy/LazyScreens.tsx';
 import { ViewSlot } from '../../lazy/LazyViews.tsx';
 import { resumeLesson } from '../../lessons/openLesson.ts';
+import { draftVerdict } from '../../store/draftVerdict.ts';
 import { readLessonDraft, saveLessonDraft } from '../../store/saved/lessonDraft.ts';
 import { STORAGE_KEYS, watchStorageKey } from '../../store/saved/storage.ts';
 import { type PageState, usePage } from '../../store/store.ts';
@@ -18,7 +19,7 @@ import { KeepSolution } from './KeepSolution.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { LessonToolbar } from './LessonToolbar.tsx';
 import { useGoalWarnings, useLessonCheck, useLessonPreview } from './preview.ts';
-import { reviewLesson, withLinkRefused } from './problems.ts';
+import { judgeDraft, reviewLesson, withLinkRefused } from './problems.ts';
 import './write.css';
 
 const watchDraft = (listener: () => void) => watchStorageKey(STORAGE_KEYS.lessonDraft, listener);
@@ -47,7 +48,9 @@ export default function LessonEditor() {
   const stopLine = usePage(selectStopLine);
   const hasScript = usePage(selectHasScript);
   const isStale = latest !== null && latest.kind !== 'ran';
-  const isReady = review !== null && review.verdict.tone !== 'failed';
+  const verdict = useMemo(() => judgeDraft(check, review), [check, review]);
+  useEffect(() => draftVerdict.setState(verdict, true), [verdict]);
+  const isReady = verdict.kind === 'accepted';
   return (
     <div className="write" data-side={side}>
       <section className="write-head" aria-label={t`Lesson editor`}>

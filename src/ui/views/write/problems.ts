@@ -1,5 +1,6 @@
 // Finds the problems in a lesson's text or run. Each problem has a line and says what to do.
 
+import { lessonRevision } from '../../../links/studentLink.ts';
 import { countStops } from '../../../model/scenario/director.ts';
 import type { GoalWarning } from '../../../model/scenario/lessonReview.ts';
 import type { Statement } from '../../../model/scenario/scenario.ts';
@@ -12,7 +13,8 @@ import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
 import { count, sentences } from '../../../wording/text/richText.ts';
 import { wordsIn } from '../../lessons/lessonWords.ts';
 import type { FinishedCheck, ScriptCheck } from '../../script/checker.ts';
-import { type LineNote, lineNotes, type Review, type Verdict } from '../../script/marks.ts';
+import { type LineNote, lineNotes, type Review, type Verdict, verdictOf } from '../../script/marks.ts';
+import type { DraftVerdict } from '../../store/draftVerdict.ts';
 import { gradingNotes, lessonMarks } from './gradingMarks.ts';
 import { lessonStopsIn } from './lessonText.ts';
 import { pictureWarnings } from './pictureWarnings.ts';
@@ -52,6 +54,14 @@ function lessonVerdict(
   return problems.length > 0
     ? { tone: 'failed', line, text: t`Line ${line} needs a change` }
     : { tone: 'warning', line, text: t`It runs to its end, but line ${line} has a warning` };
+}
+
+/** Says whether students may get the text. `check` is null until this text has one, and `review` until it has run. */
+export function judgeDraft(check: ScriptCheck | null, review: Review | null): DraftVerdict {
+  if (check === null || check.kind === 'running') return { kind: 'checking' };
+  const { tone, text: reason } = review?.verdict ?? verdictOf(check);
+  if (check.kind === 'ran' && tone !== 'failed') return { kind: 'accepted', revision: lessonRevision(check.scenario) };
+  return { kind: 'refused', text: check.text, reason };
 }
 
 /** Replaces the syntax errors of a pasted link with one message. A link for students has the answers, so it is never opened here. */
