@@ -25,6 +25,7 @@ const ISOLATED_TESTS = [
   // These replace the page's session, which other tests import too.
   'src/ui/lessons/lessonControl.test.ts',
   'src/ui/lessons/openLesson.test.ts',
+  'src/ui/tests/triesWalk.test.ts',
   'src/ui/lessons/puzzleControl.test.ts',
   // It keeps the syntax trees of all files, which would slow down every later garbage collection.
   'src/tidy.test.ts',

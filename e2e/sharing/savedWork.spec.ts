@@ -10,6 +10,7 @@ import {
   UNFINISHED,
 } from '../../src/ui/store/saved/releases.fixture.ts';
 import { axeViolations } from '../support/axe.ts';
+import { homeworkLink } from '../support/courseSite.ts';
 import { expect, fileWith, playgroundOn, rewrite, test } from '../support/fixtures.ts';
 
 /** Fills the storage from an empty page of the same site. */
@@ -201,4 +202,28 @@ test('a reload says so if the run didn’t fit into the tab’s storage', async 
   });
   await page.reload();
   await expect(page.getByText('Your last changes to this run may be missing')).toBeVisible();
+});
+
+test('a file brings answers back into the open homework, and replaces no first try', async ({ playground, page }) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const label = page.locator('#root .lesson-kind');
+  await playground.open(`#${homeworkLink('Away')}`);
+  for (const name of ['One', 'Continue', 'Yes']) await press(name);
+  await expect(label).toHaveText('Right!');
+  await playground.menu('Save or load your work');
+  const [file] = await Promise.all([page.waitForEvent('download'), press('Save to a file')]);
+
+  await store(page, { localStorage: {}, sessionStorage: {} });
+  await playground.open(`#${homeworkLink('Away')}`);
+  for (const name of ['Two', 'Continue']) await press(name);
+  await expect(page.locator('#root .lesson-text')).toHaveText('Does n1 lead?');
+  await playground.menu('Save or load your work');
+  await dialogOf(page)
+    .locator('input')
+    .setInputFiles(await file.path());
+  await expect(dialogOf(page).getByRole('status')).toContainText('Loaded 1 first answer.');
+  await page.keyboard.press('Escape');
+  await expect(label).toHaveText('Answered');
+  for (const name of ['Show the answer', 'Next']) await press(name);
+  await expect(page.locator('#root .lesson-text')).toHaveText('Questions: 1 of 2 right');
 });

@@ -3,9 +3,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
+import { chapterQuiz } from '../../src/content/lessons/quiz.ts';
 import { LESSON, LESSON_TEXT, studentFile } from '../../src/homework/homework.fixture.ts';
 import { encodeLink } from '../../src/links/link.ts';
 import { studentLink } from '../../src/links/studentLink.ts';
+import { ENGINE_VERSION } from '../../src/model/base/version.ts';
 import { axeViolations } from '../support/axe.ts';
 import { dropFolder } from '../support/dropFolder.ts';
 import { momentUntil } from '../support/engine.ts';
@@ -248,7 +250,7 @@ test('a test goes on after a reload, shows no text, and is graded when its file 
   await expect(playground.view('Script')).toHaveText(/text isn’t shown/);
 });
 
-test('a finished test waits for its hand-in, until a new attempt or a lecture begins', async ({ playground }) => {
+test('a finished test waits for its hand-in, and a retry or a lecture begins anew', async ({ playground }) => {
   const { page } = playground;
   await page.addInitScript(() => {
     localStorage['raft-playground.lessons'] ??= '{"lesson":"quiz-logs"}';
@@ -279,6 +281,75 @@ test('a finished test waits for its hand-in, until a new attempt or a lecture be
   await expect(choices.first()).toBeEnabled();
   await page.keyboard.press('PageDown');
   await expect(page.getByLabel('Right', { exact: true })).toBeVisible();
+});
+
+test('a finished test outlasts a retry, a presentation and a classmate’s link', { tag: '@phone-only' }, async ({
+  playground,
+  page,
+}) => {
+  await page.addInitScript(() => {
+    localStorage['raft-playground.lessons'] ??= '{"lesson":"quiz-logs"}';
+  });
+  const choice = page.getByRole('list', { name: 'Answers' }).getByRole('button').first();
+  const score = page.getByRole('heading', { name: /of 3 right/ });
+  const isAtQuestion = (number: number) =>
+    expect(button(page, `Step ${number} of 3`)).toHaveAttribute('aria-current', 'step');
+  async function answer(next?: string) {
+    await choice.click();
+    await expect(choice).toBeDisabled();
+    if (next) await button(page, next).click();
+  }
+  async function newVisit(link = '') {
+    await page.goto('./THIRD-PARTY-NOTICES.txt');
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto(`./${link}`);
+  }
+  async function chooseInLessons(item: string) {
+    await page.getByRole('button', { name: /Lessons/ }).click();
+    await page
+      .getByRole('group', { name: /^When logs differ/ })
+      .getByText(item)
+      .click();
+  }
+  await playground.open('');
+  for (const next of ['Continue', 'Continue', 'Next']) await answer(next);
+  const { lesson, answers } = JSON.parse((await handIn(page, 'Ada')).text);
+
+  await test.step('a retry that skips the first question goes on', async () => {
+    await button(page, 'Try again').click();
+    await expect(choice).toBeEnabled();
+    await button(page, 'Step 2 of 3').click();
+    await isAtQuestion(2);
+    await answer();
+    await newVisit();
+    await expect(choice).toBeEnabled();
+    await isAtQuestion(3);
+  });
+
+  await test.step('a presentation and a link have attempts of their own', async () => {
+    await page.reload();
+    await isAtQuestion(3);
+    await page.keyboard.press('Shift+F');
+    await isAtQuestion(1);
+    await answer();
+    await newVisit(`#v=1&e=${ENGINE_VERSION}&stop=1&t=${encodeURIComponent(chapterQuiz('logs', 2_000_000))}`);
+    await answer();
+    await chooseInLessons('Test yourself');
+    await isAtQuestion(3);
+  });
+
+  await answer('Next');
+  await expect(page.locator('.lesson-kind')).toHaveText('Not finished yet');
+  await chooseInLessons('Your last score');
+  await expect(page.locator('.lesson-kind')).toHaveText(/assed/);
+  expect(JSON.parse((await handIn(page, 'Ada')).text)).toMatchObject({ lesson, answers });
+
+  await chooseInLessons('Test yourself');
+  await isAtQuestion(1);
+  await answer();
+  await newVisit();
+  await expect(score).toBeVisible();
+  expect(JSON.parse((await handIn(page, 'Ada')).text).lesson.seed).not.toBe(lesson.seed);
 });
 
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {

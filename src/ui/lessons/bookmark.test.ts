@@ -7,6 +7,7 @@ import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../scenario/forStudents.
 import { read } from '../session/page.fixture.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
 import { SECOND_RELEASE } from '../store/saved/releases.fixture.ts';
+import { pageStore } from '../store/store.ts';
 import { migrateLessonBookmark, saveLessonBookmark } from './bookmark.ts';
 import { recordTry } from './firstTries.ts';
 import { lessonIdsOfPath, nextLessonId, pathOfLesson } from './route.ts';
@@ -79,7 +80,7 @@ describe('a test', () => {
   function ticksAfter(...tries: (readonly [number, boolean])[]): readonly string[] {
     const scenario = read(chapterQuiz('logs', ++seed));
     for (const [stop, isRight] of tries)
-      recordTry({ preset: null, scenario, isPreview: false }, { stop, choice: isRight ? 1 : 2, right: 1, moves: [] });
+      recordTry({ ...pageStore.getState(), scenario }, { stop, choice: isRight ? 1 : 2, right: 1, moves: [] });
     saveLessonBookmark({ preset: null, scenario }, 3, true);
     return readLessonProgress().finished;
   }

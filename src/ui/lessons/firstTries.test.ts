@@ -5,15 +5,18 @@ import { buildQuiz } from '../../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../../content/lessons/quizParts.ts';
 import { replayToStop } from '../../engine/trials/replayToStop.ts';
 import { reportTrial } from '../../engine/trials/trial.ts';
-import { LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
+import { COMMENTED_TEXT, LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { findRightChoice, type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
-import { lessonRevision, studentLink } from '../../links/studentLink.ts';
+import { lessonRevision, studentLink, textRevision } from '../../links/studentLink.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { lessonTexts } from '../announcer/lessonTexts.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { read, testSession } from '../session/page.fixture.ts';
+import { saveAttempt } from '../store/saved/attempts.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
+import { STORAGE_KEYS, writeStorage } from '../store/saved/storage.ts';
+import { importAttempts } from '../store/saved/workFile.ts';
 import { showArea } from '../store/view.ts';
 import { selectCountedTryNote, selectFirstAnswerVerdict, selectIsAnswerRight } from './countedTry.ts';
 import { attemptAt, isHomework, questionResults, watchFirstTries } from './firstTries.ts';
@@ -275,6 +278,23 @@ it('doesn’t carry a choice into another lesson, and stores nothing of a previe
   expect(tries()).toEqual([]);
 });
 
+it('counts an earlier release’s tries in the link without comments, and no loaded file replaces a try', async () => {
+  const answer = (stop: number, choice: number) => ({ stop, choice, right: 1, moves: [] });
+  const old = { revision: textRevision(COMMENTED_TEXT), id: null, seed: 1 };
+  const today = { ...old, revision: lessonRevision(LESSON) };
+  const { tries } = await page(studentLink(read(COMMENTED_TEXT)).text, 1);
+  for (const [here, loaded] of [
+    [old, today],
+    [today, old],
+  ] as const) {
+    stored.clear();
+    saveAttempt({ ...here, tries: [answer(2, 2)] });
+    expect(tries()).toEqual([answer(2, 2)]);
+    importAttempts([{ ...loaded, tries: [answer(2, 1), answer(4, 1)] }]);
+    expect(tries()).toEqual([answer(2, 2), answer(4, 1)]);
+  }
+});
+
 it('leaves a stored attempt that it can’t read as it is', async () => {
   stored.set('raft-playground.attempts', '{"version":1,"items":[{"revision":7},null]}');
   (await page(LESSON_TEXT, 2)).help(0);
@@ -287,6 +307,7 @@ it('leaves a stored attempt that it can’t read as it is', async () => {
 
 it.each(QUIZ_EDITIONS)('a test of edition %i is under way from its first answer to its last', async (edition) => {
   const { text } = buildQuiz('logs', 7, edition);
+  writeStorage(STORAGE_KEYS.begunQuiz(lessonRevision(read(text))), '1');
   const { session, state, help } = await page(text, 1);
   const stops = [storedQuiz('quiz-logs')];
   for (let question = 1; question <= 3; question++) {

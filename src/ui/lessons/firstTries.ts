@@ -9,9 +9,18 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
 import { isLoadFailure } from '../session/loadFailure.ts';
-import { type Attempt, engineOfTry, type FirstTry, readAttempts, saveAttempt } from '../store/saved/attempts.ts';
+import {
+  type Attempt,
+  engineOfTry,
+  type FirstTry,
+  joinAttempts,
+  nextTryTime,
+  readAttempts,
+  saveAttempt,
+} from '../store/saved/attempts.ts';
 import { readLessonProgress, saveLessonProgress } from '../store/saved/progress.ts';
-import { selectArea, selectUserCommands } from '../store/selectors.ts';
+import { readStorage, STORAGE_KEYS } from '../store/saved/storage.ts';
+import { selectArea, selectIsPresenting, selectUserCommands } from '../store/selectors.ts';
 import { type CountedTry, NO_LESSON_HELP, type PageState, type PageStore } from '../store/store.ts';
 import { hasSendersMoves } from './replay.ts';
 import { selectRewoundFrom, stateAtStop } from './rewind.ts';
@@ -37,10 +46,10 @@ export function attemptAt(open: OpenLesson): Attempt {
   const empty = { revision: '', id: currentLessonId(open), seed: scenario.setup.seed, tries: [] };
   if (!isHomework(open)) return unsaved.get(scenario.script) ?? empty;
   const revision = lessonRevision(scenario);
-  const attempts = readAttempts();
-  const findAttempt = (wanted: string | null): Attempt | undefined => attempts.find((one) => one.revision === wanted);
-  // The tries from before a lesson's migration still count.
-  return findAttempt(revision) ?? { ...(findAttempt(formerRevision(scenario)) ?? empty), revision };
+  // The tries from before engine 10 still count. The last record has all that the reader has seen counted here.
+  const revisions = [revision, formerRevision(scenario)];
+  const records = readAttempts().filter((attempt) => revisions.includes(attempt.revision));
+  return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };
 }
 
 const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
@@ -59,7 +68,7 @@ function printedMoves(state: PageState): string[] {
 }
 
 /** Adds to the try at this stop. What it already has stays. Returns the result. */
-export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
+export function recordTry(open: PageState, seen: FirstTry): FirstTry {
   const attempt = attemptAt(open);
   const old = tryAt(attempt, seen.stop);
   if (old && (old.right !== undefined || seen.right === undefined)) return old;
@@ -68,7 +77,15 @@ export function recordTry(open: OpenLesson, seen: FirstTry): FirstTry {
   const first = old
     ? { ...old, right: seen.right }
     : { ...seen, ...(seen.moves?.length && { engine: ENGINE_VERSION }) };
-  const next = { ...attempt, tries: [...attempt.tries.filter((one) => one !== old), first] };
+  const beginsQuiz = attempt.tries.length === 0 && chapterOfQuiz(attempt.id) !== undefined;
+  const next = {
+    ...attempt,
+    tries: [...attempt.tries.filter((one) => one !== old), first],
+    ...(!old && { time: nextTryTime() }),
+    ...(beginsQuiz && {
+      isOwn: readStorage(STORAGE_KEYS.begunQuiz(attempt.revision)) !== null && !selectIsPresenting(open),
+    }),
+  };
   if (isHomework(open)) saveAttempt(next);
   else unsaved.set(open.scenario.script, next);
   return first;
@@ -122,7 +139,7 @@ function answersToCheck(state: PageState): FirstTry[] {
 /** Finds the right choices as the grader does, and records them. After a failure, the remaining answers have no verdict. */
 async function recordGradersVerdicts(
   engine: LessonEngine,
-  open: OpenLesson,
+  open: PageState,
   answers: readonly FirstTry[],
 ): Promise<void> {
   const loading = Promise.all([import('../../homework/marks.ts'), import('../../links/migration.ts')]);
@@ -157,7 +174,15 @@ const hasLeftOrGoneBack = (before: PageState, state: PageState): boolean =>
   state.step < before.step || state.world?.director.stop?.number !== before.world?.director.stop?.number;
 
 /** A try can begin or end with a change of these fields, or of the lesson's stop. */
-const WATCHED_FIELDS = ['lessonHelp', 'hasArrived', 'rewoundFrom', 'playing', 'outsideMoves', 'screen'] as const;
+const WATCHED_FIELDS = [
+  'lessonHelp',
+  'hasArrived',
+  'rewoundFrom',
+  'playing',
+  'outsideMoves',
+  'screen',
+  'loadedTries',
+] as const;
 
 /** A choice counts from the click on, because the run then shows what happens. */
 export function watchFirstTries(store: PageStore, engine: LessonEngine): void {

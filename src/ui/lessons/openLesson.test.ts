@@ -15,8 +15,10 @@ import { pageStore } from '../store/store.ts';
 import { watchFirstTries } from './firstTries.ts';
 import { lessonState } from './lesson.ts';
 import { lessonAttemptOf } from './lessonAttempt.ts';
-import { goBack, goForward } from './lessonControl.ts';
+import { answerQuestion, goBack, goForward, showLessonStop } from './lessonControl.ts';
 import { openLesson, resumeLesson, retakeQuiz } from './openLesson.ts';
+import { watchPresentedQuiz } from './presentedQuiz.ts';
+import { finishedQuiz } from './storedQuiz.ts';
 
 vi.mock('../app/pageSession.ts', async () => {
   const { testSession } = await import('../session/page.fixture.ts');
@@ -27,9 +29,11 @@ vi.mock('../app/pageSession.ts', async () => {
 const stored = new Map<string, string>();
 const getItem = (key: string) => stored.get(key) ?? null;
 vi.stubGlobal('localStorage', { getItem, setItem: (key: string, text: string) => stored.set(key, text) });
+vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.stubGlobal('requestAnimationFrame', () => 1);
 vi.stubGlobal('cancelAnimationFrame', () => {});
 watchFirstTries(pageStore, { replayToStop: vi.fn(), trial: async () => 'No worker.' });
+watchPresentedQuiz();
 
 /** The open test would record its tries again if only the storage were emptied. */
 async function reset() {
@@ -43,7 +47,7 @@ afterEach(() => pageStore.setState({ screen: { kind: 'lesson' } }));
 /** Seeds of new attempts are below this. */
 const SEED = 2_000_000;
 
-/** Stores an attempt with answers to the questions from `from` to `to`. */
+/** Stores an attempt with answers to the questions from `from` to `to`, as release 1.2.8 did. */
 function store(chapter: string, seed: number, from: number, to: number, edition = QUIZ_EDITIONS.at(-1)) {
   const scenario = read(buildQuiz(chapter, seed, edition).text);
   const tasks = lessonTasks(scenario.script).slice(from - 1, to);
@@ -101,13 +105,32 @@ it('each chapter’s test opens at its own attempt, whichever was answered last'
   expect(shown()[0]).toBe(SEED + 1);
 });
 
-it('without an own attempt, one that skips the first question goes on only while it’s unfinished', async () => {
+it('without an own attempt, one that skips the first question goes on where it was left', async () => {
   store('logs', SEED, 2, 2);
   await openLesson('quiz-logs');
-  expect(shown()).toEqual([SEED, 1]);
-  store('logs', SEED, 2, 3);
-  await openLesson('quiz-logs');
-  expect(shown()).toEqual(['new', 1]);
+  expect(shown()).toEqual([SEED, 3]);
+});
+
+it('a retry that skips the first question goes on where it was left, and the finished attempt stays', async () => {
+  const finished = { text: store('logs', SEED, 1, 3).source, stop: null };
+  await retakeQuiz('quiz-logs');
+  const { seed } = pageStore.getState().scenario.setup;
+  for (const [answered, next] of [
+    [2, 3],
+    [3, 1],
+  ] as const) {
+    await showLessonStop(answered);
+    await answerQuestion(0);
+    await session.jump(['answer'], true);
+    await openLesson('quiz-logs');
+    expect([pageStore.getState().scenario.setup.seed, shown()[1], finishedQuiz('quiz-logs')]).toEqual([
+      seed,
+      next,
+      finished,
+    ]);
+  }
+  await answerQuestion(0);
+  expect(finishedQuiz('quiz-logs')?.text).toContain(`seed ${seed} `);
 });
 
 it('giving up the first question of a classmate’s test leaves the own score', async () => {

@@ -3,6 +3,7 @@
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { chapterOfQuiz, LESSONS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
+import { textRevision } from '../../links/studentLink.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents, withLectureMark } from '../../scenario/forStudents.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -10,38 +11,45 @@ import { FIRST_LESSON } from '../app/firstScenario.ts';
 import { session } from '../app/pageSession.ts';
 import { isEmbedded } from '../store/embedded.ts';
 import { readLessonProgress } from '../store/saved/progress.ts';
+import { STORAGE_KEYS, writeStorage } from '../store/saved/storage.ts';
 import { selectArea, selectIsPresenting } from '../store/selectors.ts';
-import { NO_LESSON_HELP, type PageState, pageStore } from '../store/store.ts';
+import { NO_LESSON_HELP, pageStore } from '../store/store.ts';
 import { showArea } from '../store/view.ts';
 import { migrateLessonBookmark } from './bookmark.ts';
-import { countDone } from './firstTries.ts';
+import { attemptAt, countDone } from './firstTries.ts';
 import { lessonAttemptOf, showLessonEnding } from './lessonAttempt.ts';
 import { selectIsLecture } from './lessonHelp.ts';
 import { currentLessonId, nextLessonId, previousLessonId } from './route.ts';
-import { storedQuiz } from './storedQuiz.ts';
+import { isOwnAttempt, type StoredQuiz, storedQuiz, untriedTasks } from './storedQuiz.ts';
 
-/** Returns the scenario text of a lesson or quiz. A new quiz gets a random seed. A lecture goes on until a quiz is chosen. */
+/** Returns the scenario text of a lesson. A lecture goes on until a quiz is chosen. */
 function textOf(id: string): string | undefined {
-  const chapter = chapterOfQuiz(id);
-  if (chapter) return chapterQuiz(chapter.id, Math.floor(Math.random() * 1_000_000));
   const text = LESSONS.find((one) => one.id === id)?.text;
   const { preset, scenario } = pageStore.getState();
   return text && preset !== null && isForLecture(scenario) ? withLectureMark(text) : text;
 }
 
 /**
- * Opens a lesson or quiz at a 1-based stop (0 is the beginning). A quiz that is under way goes on, and a finished one
+ * Opens a lesson at a 1-based stop (0 is the beginning), or a quiz. A quiz that is under way goes on, and a finished one
  * shows its score, except in a presentation. Returns false if the id is unknown.
  */
 export function openLesson(id: string, stop = 0): Promise<boolean> {
-  const quiz = storedQuiz(id);
-  if (quiz?.stop) return loadLesson(id, quiz.text, quiz.stop);
-  if (quiz && !selectIsPresenting(pageStore.getState())) return openScore(id, quiz.text);
-  return loadLesson(id, textOf(id), stop);
+  if (!chapterOfQuiz(id)) return loadLesson(id, textOf(id), stop);
+  const quiz = selectIsPresenting(pageStore.getState()) ? null : storedQuiz(id);
+  return quiz ? openQuiz(id, quiz) : retakeQuiz(id);
 }
 
-/** Begins a new attempt at a quiz. */
-export const retakeQuiz = (id: string): Promise<boolean> => loadLesson(id, textOf(id), 1);
+export const openQuiz = (id: string, { text, stop }: StoredQuiz): Promise<boolean> =>
+  stop === null ? openScore(id, text) : loadLesson(id, text, stop);
+
+/** Begins a new attempt at a quiz, with a random seed. */
+export async function retakeQuiz(id: string): Promise<boolean> {
+  const chapter = chapterOfQuiz(id);
+  if (!chapter) return false;
+  const text = chapterQuiz(chapter.id, Math.floor(Math.random() * 1_000_000));
+  writeStorage(STORAGE_KEYS.begunQuiz(textRevision(text)), '1');
+  return loadLesson(id, text, 1);
+}
 
 async function loadLesson(id: string, text: string | undefined, stop: number): Promise<boolean> {
   const parsed = parse(text ?? '');
@@ -67,24 +75,21 @@ async function openScore(id: string, text: string): Promise<boolean> {
   showLessonEnding(scenario.script, 'score');
   await showLesson(id, scenario, Infinity);
   if (isShown(scenario)) await session.jump(['answer'], true);
-  retakeWhenPresented(id, scenario);
   return true;
 }
 
 /**
- * Begins a new attempt if a presentation begins before the reader has left the score. A lecturer opens a quiz and then
- * presents it, to go through its questions with the class.
+ * Gives a presented quiz a new attempt if it shows its score, or if the reader's own attempt is under way. Going through
+ * the questions with a class would give those up.
  */
-function retakeWhenPresented(id: string, scenario: Scenario): void {
-  function check(state: PageState): void {
-    const hasEnding = lessonAttemptOf(scenario.script).ending !== null;
-    const showsScore = hasEnding && isShown(scenario) && selectArea(state) === 'learn';
-    if (showsScore && !selectIsPresenting(state)) return;
-    stopWatching();
-    if (showsScore) void retakeQuiz(id);
-  }
-  const stopWatching = pageStore.subscribe(check);
-  check(pageStore.getState());
+export async function retakePresentedQuiz(): Promise<void> {
+  const state = pageStore.getState();
+  const { scenario } = state;
+  const id = currentLessonId(state);
+  if (id === null || !selectIsPresenting(state) || isForStudents(scenario) || session.isLoading()) return;
+  const attempt = attemptAt(state);
+  const isUnderWay = isOwnAttempt(attempt) && untriedTasks(scenario, attempt).length > 0;
+  if (isUnderWay || lessonAttemptOf(scenario.script).ending !== null) await retakeQuiz(id);
 }
 
 /** Continues after the last stop: shows the quiz score, opens the next lesson, or shows the end screen. */

@@ -231,6 +231,8 @@ export interface PageState extends RunStory {
   /** What counts for the question or goal shown. Null while the reader's first try is still to come. */
   readonly firstTry: CountedTry | null;
   readonly triesStatus: TriesStatus;
+  /** How many tries work files have added. When it changes, the lesson shown reads its tries again. */
+  readonly loadedTries: number;
   /** The number of moves in progress that aren't the reader's, such as a link that opens or an embedding page's command. */
   readonly outsideMoves: number;
   /** The lesson stop from which the reader last dragged the picture back. `selectRewoundFrom` says whether that still applies. */
@@ -320,6 +322,7 @@ export const createPageStore = () =>
         lessonHelp: NO_LESSON_HELP,
         firstTry: null,
         triesStatus: 'unread',
+        loadedTries: 0,
         outsideMoves: 0,
         rewoundFrom: null,
         draft: null,

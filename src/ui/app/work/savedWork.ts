@@ -3,6 +3,7 @@
 import { createStore } from 'zustand/vanilla';
 import { createDecoder, decodeText } from '../../../files/decodeText.ts';
 import { USER_RULE_IDS, type UserRuleId } from '../../../model/raft/userRule.ts';
+import { isForStudents } from '../../../scenario/forStudents.ts';
 import { t } from '../../../translations/translate.ts';
 import { encodingProblemText } from '../../../wording/problems/encoding.ts';
 import { exactSizeText } from '../../../wording/text/amounts.ts';
@@ -16,6 +17,7 @@ import { unfinishedQuestions, writeQuestionDrafts } from '../../store/saved/ques
 import { addBackups, type Backup, deleteBackup, RUN_KEY } from '../../store/saved/saved.ts';
 import {
   codeBackup,
+  importAttempts,
   readSavedWork,
   readWorkFile,
   type SavedWork,
@@ -69,6 +71,7 @@ export async function loadWorkFile(file: File): Promise<void> {
 function add(work: SavedWork): readonly string[] {
   const here = readSavedWork();
   const { progress, code, passed, draft, lessonDraft, questions, copies } = workToImport(work, here);
+  const tries = importAttempts(work.attempts);
   saveLessonProgress(progress);
   saveExercises({ code, passed });
   addBackups(copies);
@@ -76,12 +79,16 @@ function add(work: SavedWork): readonly string[] {
   if (draft !== null) replaceScenarioDraft(draft);
   if (lessonDraft !== null) replaceLessonDraft(lessonDraft);
   const hasMoved = progress.lesson !== here.progress.lesson || progress.stop !== here.progress.stop;
-  if (hasMoved && selectArea(pageStore.getState()) === 'learn') void resumeLesson();
+  const state = pageStore.getState();
+  // Homework from a link stays open, because the file may have been loaded for it.
+  if (hasMoved && selectArea(state) === 'learn' && !isForStudents(state.scenario)) void resumeLesson();
+  else if (tries > 0) pageStore.setState({ loadedTries: state.loadedTries + tries });
   const rules = Object.keys(code).length;
   const unfinished = unfinishedQuestions(questions).length;
   const added = [
     progress.finished.length > 0 && count(progress.finished.length, 'finished lesson'),
     hasMoved && t`your place in the lessons`,
+    tries > 0 && count(tries, 'first answer'),
     rules > 0 && t`code for ${count(rules, 'exercise')}`,
     draft !== null && t`a draft of a scenario`,
     lessonDraft !== null && t`a draft of a lesson`,

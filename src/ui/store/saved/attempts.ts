@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { LAST_MIGRATED_ENGINE } from '../../../model/base/version.ts';
 import { readSaved, updateSaved } from './saved.ts';
-import { arrayOrEmpty, objectOrEmpty } from './savedFormat.ts';
+import { arrayOrEmpty, objectOrEmpty, type SavedFields } from './savedFormat.ts';
 import { STORAGE_KEYS } from './storage.ts';
 
 const FirstTrySchema = v.looseObject({
@@ -24,31 +24,57 @@ const AttemptSchema = v.object({
   id: v.nullable(v.string()),
   seed: v.number(),
   tries: v.array(FirstTrySchema),
+  /** When the last try was added, in ms since 1970. It orders the attempts of two browsers. Absent before engine 10. */
+  time: v.optional(v.number()),
+  /** Whether the reader began this test for themselves: not by a link, nor to present it. Absent before engine 10. */
+  isOwn: v.optional(v.boolean()),
 });
 
 export type FirstTry = v.InferOutput<typeof FirstTrySchema>;
 export type Attempt = v.InferOutput<typeof AttemptSchema>;
 
-/** Returns the attempts that can be read. The one that was changed last comes last. */
-export const readAttempts = (): readonly Attempt[] =>
-  arrayOrEmpty(readSaved(STORAGE_KEYS.attempts).items).filter((item) => v.is(AttemptSchema, item));
+export const parseAttempts = ({ items }: SavedFields): readonly Attempt[] =>
+  arrayOrEmpty(items).filter((item) => v.is(AttemptSchema, item));
+
+/** Returns the attempts that can be read. The one that was changed last in this browser comes last. */
+export const readAttempts = (): readonly Attempt[] => parseAttempts(readSaved(STORAGE_KEYS.attempts));
+
+/** Returns the `time` of a try that is made now. It's the latest of all, even if a clock is wrong. */
+export const nextTryTime = (): number =>
+  readAttempts().reduce((next, { time = 0 }) => Math.max(next, time + 1), Date.now());
 
 export function saveAttempt(attempt: Attempt): void {
   const isOther = (item: unknown) => objectOrEmpty(item).revision !== attempt.revision;
   updateSaved(STORAGE_KEYS.attempts, ({ items }) => ({ items: [...arrayOrEmpty(items).filter(isOther), attempt] }));
 }
 
-/** Merges two stored lists of attempts. Of two tries at one task, the older one counts. Unreadable items stay. */
-export function mergeAttempts(older: readonly unknown[], newer: readonly unknown[]): readonly unknown[] {
-  const olderAttempts = older.filter((item) => v.is(AttemptSchema, item));
+/** Joins two records of one attempt. Of two tries at one task, that of `kept` counts. */
+export function joinAttempts(kept: Attempt, other: Attempt): Attempt {
+  const added = other.tries.filter(({ stop }) => !kept.tries.some((first) => first.stop === stop));
+  const time = added.length > 0 ? Math.max(kept.time ?? 0, other.time ?? 0) : 0;
+  return {
+    ...other,
+    ...kept,
+    tries: [...kept.tries, ...added],
+    ...(time > 0 && { time }),
+    ...(other.isOwn && { isOwn: true }),
+  };
+}
+
+/** Merges two stored lists of attempts. `join` gets the two records of an attempt that is in both. Unreadable items stay. */
+export function mergeAttempts(
+  older: readonly unknown[],
+  newer: readonly unknown[],
+  join: (older: Attempt, newer: Attempt) => Attempt = joinAttempts,
+): readonly unknown[] {
+  const olderAttempts = parseAttempts({ items: older });
   const replaced = new Set<unknown>();
   const merged = newer.map((item) => {
     if (!v.is(AttemptSchema, item)) return item;
     const old = olderAttempts.find(({ revision }) => revision === item.revision);
     if (!old) return item;
     replaced.add(old);
-    const laterTries = item.tries.filter(({ stop }) => !old.tries.some((first) => first.stop === stop));
-    return { ...item, tries: [...old.tries, ...laterTries] };
+    return join(old, item);
   });
   return [...older.filter((item) => !replaced.has(item)), ...merged];
 }

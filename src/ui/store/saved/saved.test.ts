@@ -68,6 +68,7 @@ afterAll(() => {
 
 const WORK = {
   progress: { finished: ['one-server', 'choose-a-leader'], lesson: 'terms', stop: 6, revision: null },
+  attempts: [],
   exercises: {
     open: 'adoptTerm',
     code: { electionQuorum: QUORUM, adoptTerm: UNFINISHED },
@@ -102,6 +103,7 @@ describe('what a release has stored', () => {
     const { version: _, ...exercises } = stored(EXERCISES);
     const work = {
       progress: { finished: stored(LESSONS).finished, lesson: 'crash-the-leader', stop: 20, revision: 'lVhZ' },
+      attempts: stored('raft-playground.attempts').items,
       exercises,
       draft: local.get('raft-playground.draft'),
       lessonDraft: local.get('raft-playground.lesson-draft'),
@@ -111,7 +113,7 @@ describe('what a release has stored', () => {
     expect(page.readSavedWork()).toEqual(work);
     expect(page.readWorkFile('a', FILE_OF_RELEASE_1_0)).toEqual({
       ok: true,
-      work: { ...work, questions: [] },
+      work: { ...work, attempts: [], questions: [] },
       warning: null,
     });
   });
@@ -261,7 +263,7 @@ describe('a file of saved work', () => {
     expect(said(FILE_OF_VERSION_1.slice(0, 99))).toContain('a.json was cut off');
     expect(said(FILE_OF_VERSION_1.replace('"version":1', '"version":2'))).toMatch(/not finished.*newer version/);
     expect(said(FILE_OF_VERSION_1.replace('"one-server"', '7'))).toMatch(/not finished.*are damaged/);
-    for (const part of ['"run":7', '"questions":{"items":[{}]}'])
+    for (const part of ['"run":7', '"questions":{"items":[{}]}', '"attempts":{"items":[{}]}', '"attempts":{"items":7}'])
       expect(said(FILE_OF_VERSION_1.replace('"lessons"', `${part},"lessons"`))).toMatch(/not finished.*are damaged/);
   });
 

@@ -42,6 +42,8 @@ export const STORAGE_KEYS = {
   /** react-resizable-panels chooses the key and the format. */
   layout: (key: string): StorageKey => ({ key, where: 'localStorage' }),
   presented: sessionKey('presented'),
+  /** Set if this tab has drawn the numbers of the test with this revision. */
+  begunQuiz: (revision: string): StorageKey => sessionKey(`begun-quiz.${revision}`),
   allowedCode: sessionKey('allowed-code'),
   /** The number of the history entry that was shown when the page was unloaded. */
   unloadedEntry: sessionKey('unloaded-entry'),

@@ -2,11 +2,12 @@
 
 import { tryParseJson } from '../../../model/base/tryParseJson.ts';
 import { t } from '../../../translations/translate.ts';
+import { type Attempt, joinAttempts, mergeAttempts, parseAttempts, readAttempts } from './attempts.ts';
 import { type CodeByRule, parseSavedExercises, type SavedExercises } from './exercises.ts';
 import { LESSON_DRAFT_KEY } from './lessonDraft.ts';
 import { type LessonProgress, parseLessonProgress } from './progress.ts';
 import { parseQuestionDrafts, type QuestionDraft, questionsToImport } from './questionDrafts.ts';
-import { type Backup, isSameBackup, parseBackups, RUN_KEY, readSaved } from './saved.ts';
+import { type Backup, isSameBackup, parseBackups, RUN_KEY, readSaved, updateSaved } from './saved.ts';
 import {
   arrayOrEmpty,
   migrateSaved,
@@ -22,6 +23,7 @@ export const WORK_FILE_FORMAT = 'raft-playground-work';
 
 export interface SavedWork {
   readonly progress: LessonProgress;
+  readonly attempts: readonly Attempt[];
   readonly exercises: SavedExercises;
   readonly draft: string | null;
   readonly lessonDraft: string | null;
@@ -33,6 +35,7 @@ export interface SavedWork {
 function savedParts(read: ReadStorage = readStorage) {
   return {
     lessons: readSaved(STORAGE_KEYS.lessons, read),
+    attempts: readSaved(STORAGE_KEYS.attempts, read),
     exercises: readSaved(STORAGE_KEYS.exercises, read),
     draft: read(STORAGE_KEYS.draft),
     lessonDraft: read(STORAGE_KEYS.lessonDraft),
@@ -45,7 +48,7 @@ function savedParts(read: ReadStorage = readStorage) {
 export const workFileText = (run: string | null = null): string =>
   `${JSON.stringify({ format: WORK_FILE_FORMAT, version: SAVED_VERSION, ...savedParts(), run }, null, 2)}\n`;
 
-const partOf = (parts: SavedFields, name: 'lessons' | 'exercises' | 'questions' | 'copies') =>
+const partOf = (parts: SavedFields, name: 'lessons' | 'attempts' | 'exercises' | 'questions' | 'copies') =>
   migrateSaved(parts[name] ?? {}, STORAGE_KEYS[name]);
 
 const draftIn = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
@@ -55,6 +58,7 @@ function workIn(parts: SavedFields): SavedWork {
   const run = draftIn(parts.run);
   return {
     progress: parseLessonProgress(partOf(parts, 'lessons') ?? {}),
+    attempts: parseAttempts(partOf(parts, 'attempts') ?? {}),
     exercises: parseSavedExercises(partOf(parts, 'exercises') ?? {}),
     draft: draftIn(parts.draft),
     lessonDraft: draftIn(parts.lessonDraft),
@@ -69,7 +73,8 @@ export const readSavedWork = (read: ReadStorage = readStorage): SavedWork => wor
 function hasDamage(parts: SavedFields): boolean {
   const [lessons, exercises, copies] = [partOf(parts, 'lessons'), partOf(parts, 'exercises'), partOf(parts, 'copies')];
   const questions = partOf(parts, 'questions');
-  if (!lessons || !exercises || !questions || !copies) return true;
+  const attempts = partOf(parts, 'attempts');
+  if (!lessons || !attempts || !exercises || !questions || !copies) return true;
   const areTexts = (items: readonly unknown[]) => items.every((item) => typeof item === 'string');
   const isCodes = (value: unknown = {}) =>
     value === objectOrEmpty(value) && areTexts(Object.values(objectOrEmpty(value)));
@@ -81,6 +86,8 @@ function hasDamage(parts: SavedFields): boolean {
       areTexts([parts.draft ?? '', parts.lessonDraft ?? '', parts.run ?? ''])
     ) ||
     !(isCodes(exercises.code) && isCodes(exercises.passed)) ||
+    !Array.isArray(attempts.items ?? []) ||
+    arrayOrEmpty(attempts.items).length > parseAttempts(attempts).length ||
     arrayOrEmpty(questions.items).length > parseQuestionDrafts(questions).length ||
     arrayOrEmpty(copies.items).length > parseBackups(copies).length
   );
@@ -150,6 +157,17 @@ export function workToImport(file: SavedWork, here: SavedWork): WorkAdditions {
     questions: questions.drafts,
     copies: [...inUse(file), ...questions.copies, ...file.copies].filter(isNew),
   };
+}
+
+/** Stores a file's tries at the tasks that have none in this browser. Returns how many those are. */
+export function importAttempts(file: readonly Attempt[]): number {
+  const countTries = (): number => readAttempts().reduce((sum, { tries }) => sum + tries.length, 0);
+  const before = countTries();
+  if (file.length > 0)
+    updateSaved(STORAGE_KEYS.attempts, ({ items }) => ({
+      items: mergeAttempts(file, arrayOrEmpty(items), (loaded, here) => joinAttempts(here, loaded)),
+    }));
+  return countTries() - before;
 }
 
 function isFurther(one: LessonProgress, other: LessonProgress): boolean {

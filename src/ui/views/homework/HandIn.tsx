@@ -31,7 +31,7 @@ function exerciseWork(): Work {
   return { lesson: EXERCISES_LESSON, answers: [], code: Object.fromEntries(written), summary };
 }
 
-function lessonWork(state: PageState): Work {
+export function lessonWork(state: PageState): Work {
   const { title } = state.scenario;
   const { id, revision, seed, tries } = attemptAt(state);
   const answers = tries.flatMap((first) => {

@@ -17,6 +17,7 @@ import { FIRST_LESSON } from '../../app/firstScenario.ts';
 import { goOnInPlay } from '../../app/goOnInPlay.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
 import {
+  attemptAt,
   countDone,
   isHomework,
   isQuizPassed,
@@ -28,6 +29,7 @@ import type { LessonEndingKind as Kind } from '../../lessons/lessonAttempt.ts';
 import { goBack, goForward, restartLesson } from '../../lessons/lessonControl.ts';
 import { openLesson, retakeQuiz } from '../../lessons/openLesson.ts';
 import { currentLessonId, lessonIdsOfPath, pathOfLesson } from '../../lessons/route.ts';
+import { untriedTasks } from '../../lessons/storedQuiz.ts';
 import type { AreaId } from '../../store/areas.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { readLessonProgress } from '../../store/saved/progress.ts';
@@ -78,7 +80,8 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     .map((result, i) => ({ ...result, lesson: quiz?.lessons[i] }))
     .sort((a, b) => Number(a.isRight) - Number(b.isRight));
   const hasPassed = isQuizPassed(results);
-  const verdict = hasPassed ? t`Passed` : t`Not passed yet`;
+  const [skipped] = untriedTasks(open.scenario, attemptAt(open));
+  const verdict = hasPassed ? t`Passed` : skipped ? t`Not finished yet` : t`Not passed yet`;
   const buttons = (
     <>
       <Button
@@ -98,6 +101,12 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
           t`Each try has other numbers.`,
         )}
       </p>
+      {skipped && (
+        <p className="lesson-note">
+          {t`You have skipped a question.`}{' '}
+          <TextButton onClick={() => void restartLesson(skipped.stop)}>{t`Answer it now`}</TextButton>
+        </p>
+      )}
       <p className="lesson-note">
         {t`Is this homework?`} <TextButton onClick={handIn}>{t`Hand in…`}</TextButton>
       </p>
@@ -111,6 +120,7 @@ const handIn = () => openDialog('handIn');
 /** Follows the questions' results. While a verdict is missing, `noScore` is the text that stands in for the score. */
 function useResults(open: OpenLesson): { results: readonly QuestionResult[]; noScore: string | null } {
   const status = usePage(({ triesStatus }) => triesStatus);
+  usePage(({ loadedTries }) => loadedTries);
   const results = questionResults(open);
   if (results.every(({ isRight }) => isRight !== null)) return { results, noScore: null };
   const noScore = status === 'failed' ? t`Some answers couldn’t be checked here.` : t`Checking your answers…`;

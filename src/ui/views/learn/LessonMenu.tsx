@@ -11,8 +11,9 @@ import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { runAction } from '../../actions/action.ts';
 import { DRAW_LESSON_ACTION, DRAW_LOGS_ACTION, PRACTICE_ACTION } from '../../actions/pageActions.ts';
-import { openLesson } from '../../lessons/openLesson.ts';
+import { openLesson, openQuiz } from '../../lessons/openLesson.ts';
 import { currentLessonId } from '../../lessons/route.ts';
+import { finishedQuiz, storedQuiz } from '../../lessons/storedQuiz.ts';
 import { readLessonProgress } from '../../store/saved/progress.ts';
 import { selectIsSheetOpen } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
@@ -115,6 +116,18 @@ function Group({ path, chapter, finished }: GroupProps) {
           {finished.includes(id) && <Check aria-label={t`Finished [as a lesson]`} />}
         </MenuItemRadio>
       ))}
+      <LastScore id={quizId(chapter)} />
     </MenuGroup>
+  );
+}
+
+/** Leads to a quiz's finished attempt while a later one is under way. */
+function LastScore({ id }: { readonly id: string }): ReactNode {
+  const finished = storedQuiz(id)?.stop && finishedQuiz(id);
+  if (!finished) return null;
+  return (
+    <MenuItem className="menu-item" onClick={() => void openQuiz(id, finished)}>
+      {t`Your last score, to hand in`}
+    </MenuItem>
   );
 }

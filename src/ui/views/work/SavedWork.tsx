@@ -37,7 +37,7 @@ import { describeRun } from './describeRun.ts';
 import { draftTitle } from './draftTitle.ts';
 import './work.css';
 
-const WORK_SLOTS = [STORAGE_KEYS.lessons, ...TYPED_WORK_KEYS];
+const WORK_SLOTS = [STORAGE_KEYS.lessons, STORAGE_KEYS.attempts, ...TYPED_WORK_KEYS];
 
 const DRAFTS = new Map([
   ['draft', later`A draft of a scenario`],
@@ -74,7 +74,7 @@ function openRun(link: string): void {
 }
 
 export default function SavedWork() {
-  const { progress, exercises, draft, lessonDraft, questions, copies } = useSavedWork();
+  const { progress, attempts, exercises, draft, lessonDraft, questions, copies } = useSavedWork();
   const [hasRun] = useState(() => linkToPlayRun(pageStore.getState()) !== null);
   const unfinished = unfinishedQuestions(questions);
   const loaded = useStore(workImportStore);
@@ -85,6 +85,7 @@ export default function SavedWork() {
       <p>{t`Your work is kept only in this browser. To go on in another one, save it to a file and load the file there. Loading adds to your work, and replaces nothing.`}</p>
       <ul className="saved-work-parts" aria-label={t`Your work`}>
         <li>{count(progress.finished.length, 'finished lesson')}</li>
+        {attempts.length > 0 && <li>{t`Your answers in tests and homework`}</li>}
         <li>{t`Code for ${count(written, 'exercise')}`}</li>
         {draft !== null && <li>{t`A draft of a scenario`}</li>}
         {lessonDraft !== null && <li>{t`A draft of a lesson`}</li>}
