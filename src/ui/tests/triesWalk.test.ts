@@ -277,22 +277,35 @@ vi.spyOn(Math, 'random').mockImplementation(() => {
   return (100.5 + draws) / 1_000_000;
 });
 
-const move = fc.tuple(fc.constantFrom(...Object.keys(MOVES), 'answer', 'answer', 'answerAll', 'open'), fc.nat(5));
+/** Single moves, and some series that chance would rarely put together. A move's number after `:` is fixed. */
+const SERIES = [
+  ...Object.keys(MOVES),
+  'answer',
+  'open',
+  'retry answerAll',
+  'retry answer present open',
+  'retry answerAll otherBrowser:2',
+  'classmate answer:0 otherBrowser:0 classmate answer:1 otherBrowser:2',
+  'homework answer answer:0 otherBrowser:0 homework answer answer:1 otherBrowser:2',
+];
+
+const walks = fc.noBias(fc.array(fc.tuple(fc.constantFrom(...SERIES), fc.nat(5)), { minLength: 18, maxLength: 18 }));
 
 for (const [part, suite] of propertySuites({ seed: 1, numRuns: 30 }))
   it('no first try changes, no finished attempt is lost, and the page’s score is the grader’s', suite, async () => {
-    const property = fc.asyncProperty(fc.noBias(fc.array(move, { minLength: 25, maxLength: 25 })), async (moves) => {
+    const property = fc.asyncProperty(walks, async (walk) => {
       await closePage();
       browsers = [newBrowser(), newBrowser()];
       draws = 0;
       await startPage(true);
       await openTest();
-      for (const [name, n] of moves) {
-        turn++;
-        await MOVES[name]!(n);
-        await settle();
-        await expectAgreement();
-      }
+      for (const [series, n] of walk)
+        for (const [name, fixed = n] of series.split(' ').map((move) => move.split(':'))) {
+          turn++;
+          await MOVES[name!]!(Number(fixed));
+          await settle();
+          await expectAgreement();
+        }
     });
     await fc.assert(property, { ...part, endOnFailure: true });
   });
