@@ -123,8 +123,9 @@ async function doHomework(visitor: Visitor, site: CourseSite, place: Place): Pro
   );
   expect(gradesJson(grades).students).toMatchObject([{ name: 'ada', results: ['wrong', 'right'] }]);
 
-  expect(link.split('#')[0]).toBe(url);
-  await open(link);
+  // Only the embed's arrow, which is the student's own way, has the host's query.
+  expect(link.split('#')[0]).toBe(frame?.query ? url : url.split('?')[0]);
+  await open(url + new URL(link).hash);
   await sees('.lesson', 'Does n1 lead?');
 }
 
