@@ -46,7 +46,7 @@ export function attemptAt(open: OpenLesson): Attempt {
   const empty = { revision: '', id: currentLessonId(open), seed: scenario.setup.seed, tries: [] };
   if (!isHomework(open)) return unsaved.get(scenario.script) ?? empty;
   const revision = lessonRevision(scenario);
-  // The tries from before engine 10 still count. The last record has all that the reader has seen counted here.
+  // The tries from before engine 10 still count. The last record wins, because those of a loaded file come first.
   const revisions = [revision, formerRevision(scenario)];
   const records = readAttempts().filter((attempt) => revisions.includes(attempt.revision));
   return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };

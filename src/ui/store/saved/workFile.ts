@@ -159,7 +159,10 @@ export function workToImport(file: SavedWork, here: SavedWork): WorkAdditions {
   };
 }
 
-/** Stores a file's tries at the tasks that have none in this browser. Returns how many those are. */
+/**
+ * Stores a file's tries at the tasks that have none in this browser. Returns how many those are.
+ * Attempts that are new here go to the front of the list, which `attemptAt` relies on.
+ */
 export function importAttempts(file: readonly Attempt[]): number {
   const countTries = (): number => readAttempts().reduce((sum, { tries }) => sum + tries.length, 0);
   const before = countTries();

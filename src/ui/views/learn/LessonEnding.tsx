@@ -97,7 +97,7 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     <Frame kind={noScore ? t`The end` : verdict} headline={noScore ?? scoreText(results)} buttons={buttons}>
       <p className="lesson-note">
         {sentences(
-          hasPassed ? t`You’ve earned the tick.` : t`Get all answers right to finish this quiz.`,
+          hasPassed ? t`You’ve earned the tick.` : t`Get all answers right to earn the tick.`,
           t`Each try has other numbers.`,
         )}
       </p>
