@@ -25,6 +25,13 @@ export const WRONG_RULES: readonly { rule: UserRuleId; code: string; call: strin
     answers: 'should return true, but your code returned false',
   },
   {
+    rule: 'grantVote',
+    code: `if (request.term < server.currentTerm || ![null, request.candidateId].includes(server.votedFor)) return false;
+return 1000 * request.lastLogTerm + request.lastLogIndex >= 1000 * server.log.lastTerm + server.log.lastIndex;`,
+    call: 'grantVote({ currentTerm: 2, votedFor: null, role: "follower", commitIndex: 0, log: { lastIndex: 1, lastTerm: 2 } }, { term: 2, candidateId: "n2", lastLogIndex: 100000, lastLogTerm: 1 })',
+    answers: 'should return false, but your code returned true',
+  },
+  {
     rule: 'findConflict',
     code: 'for (const e of entries) { if (log.termAt(e.index) < e.term) return e.index; } return null;',
     call: 'findConflict(a log with an entry of term 2, [{ index: 1, term: 1 }])',

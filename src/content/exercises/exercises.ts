@@ -219,7 +219,7 @@ return null;`,
   },
   {
     rule: 'backUpNext',
-    text: later`A follower has refused, because the logs differ at prevLogIndex. From which index on should the leader send entries now? Don’t go back one by one.`,
+    text: later`A follower has refused, because the logs differ at prevLogIndex. From which index on should the leader send entries now? Don’t go back one by one, and don’t send entries that the follower evidently has.`,
     parameters: [
       ...LOG_FIELDS,
       ['reply.prevLogIndex', later`where the follower refused`],

@@ -22,6 +22,9 @@ export const SMALL_BOUND: Bound = { terms: [1, 2, 3], indexes: [1, 2, 3] };
 /** These numbers have gaps between them, and are in another order if they are compared as texts. */
 const TWO_DIGITS: Bound = { terms: [2, 9, 10], indexes: [2, 9, 10] };
 
+/** A rule that weighs a term against an index, as in `100 * term + index`, goes wrong only with a long log. */
+const LONG_LOG: Bound = { terms: [1, 2, 3], indexes: [1, 100_000] };
+
 const NEW_SERVER: ServerView = {
   currentTerm: 0,
   votedFor: null,
@@ -250,7 +253,8 @@ export const listInputs = (rule: UserRuleId, bound: Bound): RuleInput[] => [...(
 
 /** Returns the inputs on which a rule is checked, the smallest first. */
 export function listSmallInputs(rule: UserRuleId): RuleInput[] {
-  const inputs = [SMALL_BOUND, TWO_DIGITS].flatMap((bound) => listInputs(rule, bound));
+  const bounds = [SMALL_BOUND, TWO_DIGITS, ...(rule === 'grantVote' ? [LONG_LOG] : [])];
+  const inputs = bounds.flatMap((bound) => listInputs(rule, bound));
   return withoutRepeats(inputs, ({ args }) => JSON.stringify(args))
     .map((input) => ({ input, size: measure(input.args) }))
     .sort((a, b) => a.size - b.size)
