@@ -213,6 +213,7 @@ test('a solution fits into its column @phone', async ({ playground, page }) => {
     for (const _ of EXERCISES.find((exercise) => exercise.rule === rule)!.hints) await button(page, 'Hint').click();
     await button(page, 'Show a solution').click();
     await expect(page.locator('.task-hints pre')).toBeVisible();
-    expect(await page.locator('.task').evaluate((task) => task.scrollWidth - task.clientWidth), rule).toBe(0);
+    for (const box of ['.task', '.task-hints pre'])
+      expect(await page.locator(box).evaluate((one) => one.scrollWidth - one.clientWidth), rule).toBe(0);
   }
 });

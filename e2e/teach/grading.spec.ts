@@ -42,6 +42,8 @@ test('a different grade stays in the sheet until the lecturer replaces it', asyn
   await expect(page.getByText('“Ada” already has the grade 2.5, which stays.')).toBeVisible();
   expect(await axeViolations(playground, 'dialog')).toEqual([]);
   await button(page, 'Replace the grades that differ').click();
+  await page.keyboard.press('Escape');
+  await playground.command('Grade homework');
   expect(await saveSheet(page)).toBe(book('3', '3'));
   await column(page).selectOption('Logs (7)');
   await expect(page.getByText('“Ada” already has the grade 1, which stays.')).toBeVisible();

@@ -20,7 +20,12 @@ import {
   submitterOf,
 } from '../../../homework/classFiles.ts';
 import { type Grades, gradeFiles, withoutFile } from '../../../homework/grade.ts';
-import { type GradeSheet, MAX_SHEET_BYTES, readGradeSheet } from '../../../homework/gradeSheet.ts';
+import {
+  type GradeSheet,
+  type GradeSheetColumn,
+  MAX_SHEET_BYTES,
+  readGradeSheet,
+} from '../../../homework/gradeSheet.ts';
 import { refused } from '../../../homework/handIn.ts';
 import { GradingError } from '../../../homework/marks.ts';
 import { decodeLink, textOfLink } from '../../../links/link.ts';
@@ -55,6 +60,8 @@ interface Grading {
   readonly sheet: (GradeSheet & { readonly name: string }) | null;
   /** The title of the sheet's column that the lecturer has chosen. */
   readonly column: string | null;
+  /** The lecturer has agreed to replace these listed grades, and not those of another column, sheet or table. */
+  readonly replaced: { readonly column: GradeSheetColumn; readonly grades: Grades } | null;
   /** What the lecturer has typed in place of the lesson that the page has found. */
   readonly typedLesson: string;
   /** The files that were dropped on the page while the closed dialog still had others. */
@@ -68,6 +75,7 @@ const NOTHING_TO_GRADE: Grading = {
   chosen: null,
   sheet: null,
   column: null,
+  replaced: null,
   typedLesson: '',
   lateDrop: null,
   status: { kind: 'waiting' },

@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
 import type { Grades } from '../../../homework/grade.ts';
-import { type GradeSheetColumn, notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
+import { notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
@@ -16,9 +16,7 @@ const HOW_TO_EXPORT = {
 } as const;
 
 export function PlatformSheet({ grades }: { readonly grades: Grades }) {
-  const { sheet, column: chosenTitle } = useStore(gradingStore);
-  // The lecturer agrees to replace the grades that were listed, and not those of another column, sheet or table.
-  const [replaced, setReplaced] = useState<{ readonly column: GradeSheetColumn; readonly grades: Grades } | null>(null);
+  const { sheet, column: chosenTitle, replaced } = useStore(gradingStore);
   const [isRefused, setRefused] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const platform = sheet?.platform ?? grades.students.find(({ submitter }) => submitter)?.submitter?.platform;
@@ -41,7 +39,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
         ))}
         {filled && filled.differing > 0 && (
           <div>
-            <Button onClick={() => setReplaced(mayReplace ? null : { column, grades })}>
+            <Button onClick={() => gradingStore.setState({ replaced: mayReplace ? null : { column, grades } })}>
               {mayReplace ? t`Keep the sheet’s grades` : t`Replace the grades that differ`}
             </Button>
           </div>

@@ -286,7 +286,16 @@ function Shared({ state, onNote }: { readonly state: PageState; readonly onNote:
         {!selectIsSourceHidden(state) && (
           <details className="share-text">
             <summary>{t`Scenario text`}</summary>
-            <CopyField label={t`You can also run it on the command line`} text={text} rows={8} button={t`Copy text`} />
+            <CopyField
+              label={
+                isLesson
+                  ? t`For the author: it shows the answers and the comments`
+                  : t`You can also run it on the command line`
+              }
+              text={text}
+              rows={8}
+              button={t`Copy text`}
+            />
             <Button onClick={() => downloadFile(scenarioFileName(scenario.title), text)}>
               <Download aria-hidden="true" /> {t`Save as ${scenarioFileName(scenario.title)}`}
             </Button>
