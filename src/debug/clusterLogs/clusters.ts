@@ -4,7 +4,7 @@ import { groupBy } from '../../model/base/groupBy.ts';
 import { portOf } from './addresses.ts';
 import { type EvidenceLine, findElectionCause } from './causes.ts';
 import { markDowntime } from './downtime.ts';
-import { type MergedElection, mergeElections } from './elections.ts';
+import { isInLogs, type MergedElection, mergeElections } from './elections.ts';
 import { addImpliedLeaders } from './impliedLeaders.ts';
 import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
@@ -158,7 +158,7 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
     files: files.map(({ name }) => name),
     members,
     status: { ...status, periods: markDowntime(system, status.periods, events, files, members.length) },
-    elections: elections.map((election) => toLoggedElection(election, system, size)),
+    elections: elections.filter(isInLogs).map((election) => toLoggedElection(election, system, size)),
     remarks,
   };
 }

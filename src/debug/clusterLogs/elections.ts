@@ -17,7 +17,12 @@ export interface MergedElection {
   /** The part of each member's log that is about this election. */
   spans: ElectionSpan[];
   readonly ms: number | null;
+  /** The first member to name the winner was in its term already, and has only found that leader again. */
+  readonly isFoundAgain: boolean;
 }
+
+/** Returns whether the logs show the election itself, and not only who leads in its term. */
+export const isInLogs = ({ isFoundAgain, spans }: MergedElection): boolean => !isFoundAgain || spans.length > 0;
 
 /** Lines without terms belong to the same election if their times differ by at most this. */
 const SAME_TIME_MS = 10_000;
@@ -93,6 +98,7 @@ function wonElections(spans: readonly ElectionSpan[]): MergedElection[] {
       outcome,
       spans: own,
       ms: spanTimeMs(best),
+      isFoundAgain: changesNothing(best),
     };
   });
 }
@@ -149,7 +155,17 @@ function electionWithoutTerm(spans: ElectionSpan[]): MergedElection {
   const { era, oldTerm, during } = spans[0] as ElectionSpan;
   const outcome = best?.outcome ?? null;
   const ms = (outcome?.event ?? during[0])?.time?.ms ?? null;
-  return { era, term: null, oldTerm, leader: outcome?.leader ?? null, previous: null, outcome, spans, ms };
+  return {
+    era,
+    term: null,
+    oldTerm,
+    leader: outcome?.leader ?? null,
+    previous: null,
+    outcome,
+    spans,
+    ms,
+    isFoundAgain: false,
+  };
 }
 
 /** Adds each log span without terms to the election that is nearest in time, or makes it a new election. */

@@ -67,7 +67,10 @@ const PATTERNS: readonly LogPattern[] = [
   [regex('ID became candidate at term N'), ([self, term]) => ({ kind: 'stands', self, term: parseTerm(term) })],
   [regex('ID became leader at term N'), ([self, term]) => ({ kind: 'leads', self, term: parseTerm(term) })],
   [regex('ID became follower at term'), ([self]) => ({ kind: 'names', self, isPreCandidate: false })],
-  [regex('ID became pre-candidate at term'), ([self]) => ({ kind: 'names', self, isPreCandidate: true })],
+  [
+    regex('ID became pre-candidate at term N'),
+    ([self, term]) => ({ kind: 'names', self, term: parseTerm(term), isPreCandidate: true }),
+  ],
   [
     regex('ID (?:elected leader|changed leader from ID to) ID at term N'),
     ([self, oldLeader, peer, term]) => ({ kind: 'follows', self, peer, oldLeader, term: parseTerm(term) }),
@@ -150,8 +153,8 @@ const PATTERNS: readonly LogPattern[] = [
     },
   ],
   [
-    regex('ID \\[logterm[^\\]]*\\] ignored \\w+ from ID .*lease is not expired'),
-    ([self, peer]) => ({ kind: 'refuses-vote', self, peer, refusal: 'has-leader' }),
+    regex('ID \\[logterm[^\\]]*\\] ignored \\w+ from ID .*at term N: lease is not expired'),
+    ([self, peer, term]) => ({ kind: 'refuses-vote', self, peer, term: parseTerm(term), refusal: 'has-leader' }),
   ],
   [
     regex('ID \\[quorum:N\\] has received'),

@@ -5,6 +5,7 @@ import type { ClusterLogFile, LogStream } from './logFile.ts';
 import { hasYear, withYear } from './logTime.ts';
 import { areSimultaneous, hasSeveralWriters } from './mergedLogs.ts';
 import type { LogSystem, MemberId } from './report.ts';
+import { msBetween } from './spans.ts';
 
 /** Consecutive log lines of one member. */
 export interface MemberLog {
@@ -41,15 +42,21 @@ export function splitLogsByMember(files: readonly ClusterLogFile[]): MemberLog[]
 /** These lines show that a member is no pre-candidate any more. */
 const ENDS_PRE_VOTE: readonly LogEvent['kind'][] = ['stands', 'leads', 'follows', 'starts'];
 
+/** A pre-candidate logs its role again at each timeout, and timeouts are shorter than this. */
+const PRE_VOTE_MS = 10_000;
+
 /**
  * Takes the reason from the votes that a pre-candidate refuses for a lease. In old versions of etcd's library, it keeps
- * the lease of the leader that it has lost, so that is no sign of a leader.
+ * the lease of the leader that it has lost, so that is no sign of a leader. An excerpt may lack the end of a PreVote,
+ * so the refusal must come soon after its start, and in the same term.
  */
 function withoutStaleLeases(lines: readonly LogEvent[]): LogEvent[] {
-  let isPreCandidate = false;
+  let start: LogEvent | undefined;
   return lines.map((event) => {
-    isPreCandidate = event.isPreCandidate ?? (isPreCandidate && !ENDS_PRE_VOTE.includes(event.kind));
-    return isPreCandidate && event.refusal === 'has-leader' ? { ...event, refusal: undefined } : event;
+    if (event.isPreCandidate) start = event;
+    else if (event.isPreCandidate === false || ENDS_PRE_VOTE.includes(event.kind)) start = undefined;
+    const isInPreVote = start && start.term === event.term && (msBetween(start, event) ?? 0) <= PRE_VOTE_MS;
+    return isInPreVote && event.refusal === 'has-leader' ? { ...event, refusal: undefined } : event;
   });
 }
 

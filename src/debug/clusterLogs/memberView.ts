@@ -90,8 +90,10 @@ export function nextRole(system: LogSystem, member: MemberId, old: Role, event: 
     // A follower of hashicorp/raft doesn't log its term.
     const known = kind === 'leads' ? term : (event.term ?? null);
     const role = leader === member ? 'leader' : 'follower';
-    // A leader that is known only by its message may have won long before.
-    return { ...begins, role, leader, term: known, leaderTerm: known, isFirstExact: event.leader === undefined };
+    // A leader may have won long before, if it's known only by its message, or found again in the same term.
+    const isFoundAgain = known !== null && known === old.leaderTerm && role === 'follower';
+    const isFirstExact = event.leader === undefined && !isFoundAgain;
+    return { ...begins, role, leader, term: known, leaderTerm: known, isFirstExact };
   }
   // This line comes late, so it counts only if no other has said more.
   const mayLead = !old.last || (hasLeader && (old.leader ?? member) === member);

@@ -1,7 +1,7 @@
 // How a cluster is at the end of its logs, and why. The lines follow the programs' sources. Times are in seconds.
 import { describe, expect, it } from 'vitest';
 import { clusterLogWarnings, electionsTitle } from './electionTexts.ts';
-import { analyzeLogLines, openLogLines } from './logs.fixture.ts';
+import { analyzeLogLines, openLogLines, sampleLogLines } from './logs.fixture.ts';
 import type { ClusterStatus, LinkError, MemberProblemCode } from './report.ts';
 import { sketchOf } from './views/sketchOf.ts';
 
@@ -379,6 +379,18 @@ describe('the reason', () => {
       expect(statusOf([standing, end, ignores]).leadership).toBe('leader');
   });
 
+  it.each([
+    [2, 7, 'none'],
+    [40, 7, 'leader'],
+    [2, 8, 'leader'],
+    [40, 8, 'leader'],
+  ])('takes a lease %i s after a PreVote in term 7, in term %i, for: %s', (s, term, leadership) => {
+    const votes = `[logterm: ${term}, index: 9, vote: ${C}] ignored MsgPreVote from ${B} [logterm: 7, index: 9]`;
+    const lease = etcd(s, `raft: ${A} ${votes} at term ${term}: lease is not expired (remaining ticks: 1)`);
+    const standing = [...round(0, []), etcd(0, `raft: ${A} became pre-candidate at term 7`)];
+    expect(statusOf([standing, lease]).leadership).toBe(leadership);
+  });
+
   it('isn’t a refused vote if the leader has reached that candidate since', () => {
     const late = raft(0, 'rejecting vote request since we have a leader: from=b:1 leader=a:1');
     expect(statusOf([late]).reason).toMatchObject({ refusal: 'has-leader' });
@@ -618,5 +630,36 @@ describe('Consul’s servers', () => {
   it('aren’t one member if their logs of the same time follow each other', () => {
     const replicates = raft(30, 'pipelining replication: peer="{Voter c:1 c:1}"');
     expect(statusOf([leads, replicates, noLeader(10), noLeader(20)]).leader).toBe('a:1');
+  });
+});
+
+describe('a follower that finds its leader again', () => {
+  const missed = [...round(60, []), etcd(60, `raft: raft.node: ${A} lost leader ${C} at term 7`), follows(62, A, C, 7)];
+  const restarted = [etcd(60, `raft: newRaft ${A} [peers: [], term: 7, commit: 9]`), follows(62, A, C, 7)];
+
+  it.each([
+    ['a timeout', missed],
+    ['a restart', restarted],
+  ])('after %s shows no election, and no start of the leadership', (_, lines) => {
+    const [cluster] = analyzeLogLines([lines]);
+    expect(cluster?.elections).toEqual([]);
+    expect(cluster?.status).toMatchObject({ leadership: 'leader', leader: C, term: 7, isSinceExact: false });
+    expect(cluster?.status.periods.map(({ leadership }) => leadership)).not.toContain('none');
+  });
+
+  it('leaves the election that its log does show', () => {
+    const heard = etcd(0, `raft: ${A} [term: 6] received a MsgVote message with higher term from ${C} [term: 7]`);
+    const [cluster] = analyzeLogLines([[heard, follows(0, A, C, 7), ...missed]]);
+    expect(cluster?.elections).toMatchObject([{ term: 7, leader: C }]);
+    expect(cluster?.status.isSinceExact).toBe(false);
+  });
+
+  it('in any excerpt of a real log adds no election after the term’s first', () => {
+    for (const lines of sampleLogLines('etcd-json'))
+      for (const [i, line] of lines.entries()) {
+        const term = /(?:is starting a new election at term|newRaft .* term:) (\d+)/.exec(line)?.[1];
+        const elections = term ? analyzeLogLines([lines.slice(i, i + 200)]).flatMap((one) => one.elections) : [];
+        expect(elections.filter((one) => one.term !== null && one.term <= Number(term))).toEqual([]);
+      }
   });
 });
