@@ -176,6 +176,12 @@ describe('what is told', () => {
     expect(Object.keys(report.violations[0] ?? {})).toEqual(['invariant', 'step', 'at', 'detail']);
   });
 
+  it('of an append gives the earlier value that its answer has', () => {
+    const lost = 'await leader\ndrop next answer servers > c1\ncall c1 append x a\nawait answered';
+    const outcome = run(`raft 1\nnodes 3 latency 5\nbug no-dedup\n${lost}\n`);
+    expect(nonLinearizableLines(outcome)[1]).toBe('    @230 c1 append x a = ok, and x was a before @570');
+  });
+
   it('of answers that contradict each other names them, and a request without an answer', () => {
     const outcome = run('raft 1\nnodes 3\nawait leader\ncall c1 put x 1\nawait answered\nend\n');
     const piece = toArray(outcome.world.operations).flatMap((one) => [one, { ...one, returnedAt: null, result: null }]);

@@ -9,6 +9,9 @@ import { printable, printableLines } from '../../files/printable.ts';
 import { encodeLink, linkSource } from '../../links/link.ts';
 import { toArray } from '../../model/base/list.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
+import type { Op } from '../../model/kv/kv.ts';
+import type { OpResult } from '../../model/kv/kvState.ts';
+import { addsText } from '../../model/kv/opTraits.ts';
 import type { Condition } from '../../model/scenario/scenario.ts';
 import { type ServerNode, serversOf, totalsOf, type World } from '../../model/world.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -20,7 +23,7 @@ import { fateText, missAdviceText } from '../../wording/scenario/fateText.ts';
 import { noEffectText } from '../../wording/scenario/noEffectText.ts';
 import { remarkText } from '../../wording/scenario/remarkText.ts';
 import { vacuityText } from '../../wording/scenario/vacuityText.ts';
-import { opText } from '../../wording/text/op.ts';
+import { keyOrValueText, opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
 import { type HeadlessResult, runHeadless } from './headless.ts';
@@ -185,11 +188,18 @@ export function firstFailureLines(outcome: HeadlessResult, preset: string | null
   );
 }
 
+/** An append's answer has the key's earlier value, and that is what can contradict the other answers. */
+function answerText(op: Op, result: OpResult): string {
+  const text = opResultText(op, result);
+  if (!addsText(op) || !result.ok || result.lacks) return text;
+  return `${text}, and ${keyOrValueText(op.key)} was ${opResultText({ type: 'get' }, result)} before`;
+}
+
 /** Lists the operations that contradict each other, if the clients' history isn't linearizable. */
 export function nonLinearizableLines({ history }: HeadlessResult): string[] {
   if (history.verdict !== 'illegal') return [];
   const operations = history.piece.map(({ clerk, op, calledAt, returnedAt, result }) => {
-    const answer = returnedAt === null || result === null ? 'no answer' : `${opResultText(op, result)} @${returnedAt}`;
+    const answer = returnedAt === null || result === null ? 'no answer' : `${answerText(op, result)} @${returnedAt}`;
     return `    @${calledAt} ${clerk} ${opText(op)} = ${answer}`;
   });
   return [`  not linearizable, key ${history.key}:`, ...operations];
