@@ -143,7 +143,7 @@ export type OutcomeBody =
       readonly skipsLog: boolean;
     }
   | { readonly kind: 'broken'; readonly invariant: Violation['invariant'] }
-  | { readonly kind: 'ignored'; readonly command: Command }
+  | { readonly kind: 'ignored'; readonly command: Command; readonly isByHand: boolean }
   /** A message that a command has delayed or duplicated has reached its receiver. */
   | { readonly kind: 'arrived'; readonly envelope: Envelope; readonly reaction: Reaction }
   | { readonly kind: 'skipped'; readonly op: ClientOp; readonly index: LogIndex }

@@ -89,8 +89,9 @@ export function afterIgnoring(
   event: EventOf<'CommandIgnored' | 'CommandPerformed'>,
   world: World,
 ): Story {
-  if (event.line === NEMESIS_LINE) return story;
-  return withOutcomes(story, outcomeAt(world, event, [], { kind: 'ignored', command: event.command }));
+  const { line, command } = event;
+  if (line === NEMESIS_LINE) return story;
+  return withOutcomes(story, outcomeAt(world, event, [], { kind: 'ignored', command, isByHand: line === USER_LINE }));
 }
 
 /** The engine performs these commands even if the links already are as they ask. */

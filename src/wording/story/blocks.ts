@@ -144,8 +144,15 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     (episode.request?.clerk === null
       ? episode.request.done.commit !== undefined
       : episode.actions.every((one) => isSmall(one) && answerTo(one)?.kind === 'answered' && answerTo(one)?.result.ok));
+  const allActions = [...episodes, story].flatMap((episode) => episode.actions);
+  const nextSteps = new Map(allActions.map((one, i) => [one, allActions[i + 1]?.ref.step]));
+  /** Whether an answer to these actions has its line below a later action. */
+  const isBelow = (answer: Answer | undefined, actions: readonly Action[]): boolean =>
+    answer !== undefined &&
+    isLateAnswer(answer) &&
+    answer.ref.step >= (nextSteps.get(actions.at(-1) as Action) ?? Number.POSITIVE_INFINITY);
   const countAnswersBelow = (actions: readonly Action[]): number =>
-    actions.map(answerTo).filter((answer) => answer !== undefined && isLateAnswer(answer)).length;
+    actions.map(answerTo).filter((answer) => isBelow(answer, actions)).length;
   // A series has one remark, so requests that are answered below don't join those that were answered at once.
   const kindOf = (episode: Episode): string | null => {
     if (isRandom(episode)) return 'random';
@@ -155,11 +162,9 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
   /** For answered requests of which only some have a line below. "Here" means before the next fault or repair. */
   function mixedRemark(actions: readonly Action[], below: number): string {
     const sent = actions.at(-1)?.ref.step ?? 0;
-    const next = [...episodes, story]
-      .flatMap((episode) => episode.actions)
-      .find(({ op, ref }) => op === null && ref.step > sent);
+    const next = allActions.find(({ op, ref }) => op === null && ref.step > sent);
     const isHere = (answer: Answer | undefined): boolean =>
-      answer !== undefined && !isLateAnswer(answer) && answer.ref.step < (next?.ref.step ?? Infinity);
+      answer !== undefined && !isBelow(answer, actions) && answer.ref.step < (next?.ref.step ?? Infinity);
     const here = actions.map(answerTo).filter(isHere).length;
     return here + below === actions.length
       ? t`${here} answered here, ${below} below`
@@ -180,7 +185,7 @@ export function earlierBlocks(source: StorySource, opened: ReadonlySet<StepIndex
     if (!answer || others.includes(undefined)) return '';
     if (below > 0) return below < ops.length ? mixedRemark(actions, below) : t`answered below`;
     const hasLine = (told: Answer | undefined): boolean =>
-      told !== undefined && (hasAllLines || told.kind === 'retried');
+      told !== undefined && (hasAllLines || told.kind === 'retried' || isLateAnswer(told));
     if ([answer, ...others].every(hasLine)) return '';
     return others.length > 0 ? t`all answered` : answerText(answer.op, answer.result);
   }

@@ -220,9 +220,13 @@ const WORDINGS: { readonly [K in OutcomeKind]: Wording<K> } = {
   ignored: {
     topic: 'commands',
     weight: 'major',
-    likeness: ({ command }) => command,
-    alike: ({ command }) => t`“${commandText(command)}” had no effect.`,
-    mixed: (_, times) => t`${times} commands had no effect.`,
+    likeness: ({ command, isByHand }) => [command, isByHand],
+    // The line stands under an earlier action, which may be the same command.
+    alike: ({ command, isByHand }) =>
+      isByHand
+        ? t`“${commandText(command)}” had no effect.`
+        : t`The scenario then tried “${commandText(command)}”, which had no effect.`,
+    mixed: (_, times) => t`${times} further commands had no effect.`,
   },
   transferFailed: {
     topic: 'raft',

@@ -142,6 +142,13 @@ export function judgeAnswers({ source, actions }: Run): { problems: string[]; ne
     );
     const rowOfAction = (at: number) => rows.findIndex((row) => row.kind === 'action' && row.step! >= at);
     const lastPlaces = new Map<string, number>();
+    for (const [own, { remark }] of rows.entries()) {
+      if (!remark?.endsWith(' below')) continue;
+      const next = rows.findIndex((row, i) => i > own && row.kind === 'action');
+      const sent = answers.filter(({ call }) => rowOfAction(call.step) === own);
+      const below = sent.filter(({ op }) => hasAnswer(rows.slice(next), op, world, true)).length;
+      if (below < Number(/(\d+) (?:of them )?below/.exec(remark)?.[1] ?? 1)) problems.push(`false “${remark}”`);
+    }
     for (const { op, call, needed } of answers) {
       const name = `${op.clientId}’s request of step ${call.step}`;
       const own = rowOfAction(call.step);
@@ -153,9 +160,11 @@ export function judgeAnswers({ source, actions }: Run): { problems: string[]; ne
       const place = exact < 0 ? counted : exact;
       if (needed && place < rowOfAction(needed.step))
         problems.push(`${name} is answered above the ${needed.command.type} of step ${needed.step}`);
-      if (exact < 0) continue;
-      if (exact < (lastPlaces.get(op.clientId) ?? 0)) problems.push(`${name} is answered above an earlier one`);
-      lastPlaces.set(op.clientId, exact);
+      // "All answered" only sums up the answers that have their own lines.
+      const told = Math.max(exact, line);
+      if (told < 0) continue;
+      if (told < (lastPlaces.get(op.clientId) ?? 0)) problems.push(`${name} is answered above an earlier one`);
+      lastPlaces.set(op.clientId, told);
     }
   }
   return { problems, needy: answers.filter(({ needed }) => needed).length };

@@ -161,3 +161,27 @@ it('shows that the majority’s write was answered before the repair', () => {
     'c1 and c2 sent 3 writes. [2 of 3 answered, partly below]',
   );
 });
+
+it('points below for no answer that stands above the next action', () => {
+  const reads = '@1500 call c1 get x; call c1 get y; call c1 get z';
+  const rows = told(`@300 call c1 put x 1\n@600 crash n1\n${reads}\n@2900 crash n2`);
+  expect(ofClients(rows).slice(2)).toMatchInlineSnapshot(`
+    [
+      "c1 sent 3 reads.",
+      "- c1 sent “get x” again, and n5 answered: x is 1.",
+      "- c1 got its answer to “get y”: y doesn’t exist.",
+      "- c1 got its answer to “get z”: z doesn’t exist.",
+      "The scenario crashed n2.",
+    ]
+  `);
+});
+
+it('says that it was the scenario’s command that had no effect', () => {
+  expect(told('@500 crash n2\nby hand\n@300 crash n2').slice(0, 3)).toMatchInlineSnapshot(`
+    [
+      "You crashed n2.",
+      "- n1 kept a majority: 4 of 5 voters.",
+      "- The scenario then tried “Crash n2”, which had no effect.",
+    ]
+  `);
+});

@@ -159,7 +159,10 @@ it('keeps an election above the actions that came after it, as in Figure 8', () 
 
 it('keeps a line in its place when its oldest outcomes are only counted', () => {
   const rows = (tick: number) => wholeStory(sourceAt('nodes 3\ncrash n2, n3\n@1000 crash n2', tick)).slice(1);
-  const wanted = [expect.stringMatching(/^- n1 lost \d+ elections/), '- “Crash n2” had no effect.'];
+  const wanted = [
+    expect.stringMatching(/^- n1 lost \d+ elections/),
+    '- The scenario then tried “Crash n2”, which had no effect.',
+  ];
   expect([rows(1500), rows(15_000)]).toEqual([wanted, wanted]);
 });
 
