@@ -19,6 +19,7 @@ const CALLS: [string, number, RegExp][] = [
   ['pizza --json', 1, /^\{"results":\[\],"closest":\[\]\}\n$/],
   ['split brain pizza oven recipe', 1, /^Closest questions:\n\nHow .*split brain/],
   ['split brain pizza oven recipe --json', 1, /^\{"results":\[\],"closest":\[\{"title":"How [^"]*split brain/],
+  ['does raft survive a treacherous node', 1, /^Closest questions:\n\nHow many servers/],
   ['split brain --json', 0, /\}\],"closest":\[\]\}\n$/],
   ['--json', 2, /^Type a question\./],
 ];

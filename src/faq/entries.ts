@@ -4,7 +4,7 @@ import { builtInScenario } from '../content/builtInScenario.ts';
 import { EXERCISES } from '../content/exercises/exercises.ts';
 import { FAILURE_PAGES } from '../content/labs/failures.ts';
 import { LABS } from '../content/labs/labs.ts';
-import { LESSONS } from '../content/lessons/lessons.ts';
+import { LESSONS, QUIZ_CHAPTERS, quizId, quizTitle } from '../content/lessons/lessons.ts';
 import { PUZZLES_CHAPTER } from '../content/lessons/puzzles.ts';
 import { MEASUREMENTS } from '../content/presets/measurements.ts';
 import { CHAPTER_HEADINGS, type NamedScenario } from '../content/presets/preset.ts';
@@ -34,14 +34,30 @@ const questionEntries = (): Entry[] =>
     target: { question: id },
   }));
 
+/** The first lesson stands for all of Raft, and the first puzzle for all puzzles. */
+function scenarioWordings(id: string): string {
+  if (id === LESSONS[0]?.id) return `${id} | ${t`a summary of Raft | an overview of Raft`}`;
+  return id === PUZZLES_CHAPTER.lessons[0]?.id ? `${id} | ${t`puzzles`} | ${t(PUZZLES_CHAPTER.title)}` : id;
+}
+
 const scenarioEntry = (kind: 'lesson' | 'preset', { id, title, summary }: NamedScenario): Entry => ({
   kind,
   id,
   title: scenarioText(title),
   answer: t(summary),
-  wordings: id === PUZZLES_CHAPTER.lessons[0]?.id ? `${id} | ${t`puzzles`} | ${t(PUZZLES_CHAPTER.title)}` : id,
+  wordings: scenarioWordings(id),
   target: { scenario: id },
 });
+
+const quizEntries = (): Entry[] =>
+  QUIZ_CHAPTERS.map((chapter) => ({
+    kind: 'quiz',
+    id: quizId(chapter),
+    title: scenarioText(quizTitle(chapter)),
+    answer: t`Each try has other numbers. Get all answers right to earn the tick.`,
+    wordings: t`quiz | test yourself | test myself | chapter test`,
+    target: { quiz: quizId(chapter) },
+  }));
 
 const parsedActions = new Map<NamedScenario, readonly ScriptAction[]>();
 
@@ -132,6 +148,7 @@ export const allEntries: () => readonly Entry[] = perLanguage(() => [
   ...toolEntries(),
   ...guideEntries(),
   ...LESSONS.map((lesson) => scenarioEntry('lesson', lesson)),
+  ...quizEntries(),
   ...PRESETS.map((preset) => ({ ...scenarioEntry('preset', preset), details: t(CHAPTER_HEADINGS[preset.chapter]) })),
   ...measurementEntries(),
   ...bugEntries(),

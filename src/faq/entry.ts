@@ -5,6 +5,7 @@ import type { RelatedItem } from '../content/questions/question.ts';
 export type EntryKind =
   | 'question'
   | 'lesson'
+  | 'quiz'
   | 'stop'
   | 'preset'
   | 'caption'
@@ -23,6 +24,7 @@ export type Target =
   | RelatedItem
   | { readonly question: string }
   | { readonly lab: string }
+  | { readonly quiz: string }
   | { readonly scenario: string; readonly at: string; readonly stop?: number };
 
 /** A possible result, with its texts in one language. */

@@ -94,6 +94,17 @@ it.each([
   'Redis 缓存穿透怎么解决',
 ])('has no answer to “%s”', async (typed) => expect((await ask(typed)).isSure).toBe(false));
 
+it.each([
+  ['does raft survive a treacherous node', false],
+  ['can a candidate blackmail the leader', false],
+  ['raft 节点叛变了怎么办', false],
+  ['how on earth is a leader elected', true],
+  ['what if the poor leader crashes after a commit', true],
+])('is sure of “%s” only if its unknown word is an aside: %s', async (typed, isAside) => {
+  const { entries, isSure } = await ask(typed);
+  expect([entries.length > 0, isSure]).toEqual([true, isAside]);
+});
+
 it('has a title for every item that an answer leads to', () => {
   expect(QUESTIONS.flatMap(({ related = [] }) => related).filter((item) => !entryOfRelatedItem(item))).toEqual([]);
 });
@@ -107,6 +118,7 @@ it.each([
   [{ question: 'no-op' }, '#v=1&q=no-op'],
   [{ scenario: 'figure-8' }, '#v=1&p=figure-8'],
   [{ failure: 'hang' }, 'en/failure-hang.html'],
+  [{ quiz: 'quiz-elections' }, '?area=learn'],
   [{ tool: 'record' }, '?area=debug'],
   [{ exercise: 'grantVote' }, '?area=build'],
 ] as const)('links %o as %s', (target, link) => expect(targetLink(target)).toBe(link));

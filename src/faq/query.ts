@@ -1,6 +1,15 @@
 // Reads what a user has typed: corrects typos, completes the last word, and looks up each term.
 import type { EntryIndex, IndexedEntry, Spellings } from './entryIndex.ts';
-import { definedTerms, hasChinese, isFiller, isOtherSubject, termsOf, termsOfWords, wordsOf } from './terms.ts';
+import {
+  definedTerms,
+  hasChinese,
+  isFiller,
+  isOtherSubject,
+  RAFT_NAME_TERMS,
+  termsOf,
+  termsOfWords,
+  wordsOf,
+} from './terms.ts';
 
 export interface QueryTerm {
   /** The term, or the terms that an unfinished word can become. */
@@ -22,7 +31,7 @@ export interface Query {
 }
 
 const EXPLANATION =
-  /\b(why|should|what (happens|if|is)|(how|when) (does|is|are)|can (an?|the))\b|为什么|为何|会怎|怎么办|是什么|什么是/i;
+  /\b(why|should|what (happens|if|is)|(how|when) (does|is|are)|can (an?|the)|(summar\w+|overview)( of)? raft|raft (summary|overview))\b|为什么|为何|会怎|怎么办|是什么|什么是/i;
 
 /** Longer input is cut, so that a pasted page doesn't take long. */
 const MAX_QUERY_CHARS = 400;
@@ -36,6 +45,19 @@ const MIN_TWO_TYPOS_LETTERS = 10;
 const MAX_COMPLETIONS = 30;
 
 export const totalWeight = (terms: readonly QueryTerm[]): number => terms.reduce((sum, { weight }) => sum + weight, 0);
+
+/**
+ * Returns the terms for words that none of our texts has. Numbers and Raft's names don't count. Neither does a lone Chinese
+ * character, or a pair that overlaps a known term, since it spans two words.
+ */
+export function unknownTerms({ terms }: Query): QueryTerm[] {
+  const known = terms.flatMap(({ forms, scores }) => (scores.size > 0 ? forms : [])).join('');
+  const isWord = (form: string): boolean =>
+    hasChinese(form)
+      ? form.length > 1 && ![...form].some((one) => known.includes(one))
+      : /\D/.test(form) && !RAFT_NAME_TERMS.has(form);
+  return terms.filter(({ forms, scores }) => scores.size === 0 && forms.some(isWord));
+}
 
 const isKnown = (index: EntryIndex, word: string): boolean =>
   hasChinese(word) || isOtherSubject(word) || termsOf(word).every(index.has);

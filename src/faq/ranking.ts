@@ -3,7 +3,7 @@ import { type Entry, type EntryKind, entryKey } from './entry.ts';
 import { type EntryIndex, type IndexedEntry, plainText } from './entryIndex.ts';
 import { keysOfFigure } from './paperFigures.ts';
 import { entriesOfProject } from './projects.ts';
-import { type Query, readQuery, totalWeight } from './query.ts';
+import { type Query, readQuery, totalWeight, unknownTerms } from './query.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { hasChinese, isOtherSubject, termsOfWords } from './terms.ts';
 
@@ -30,6 +30,12 @@ const MIN_SHARE_IN_ONE_TEXT: Readonly<Record<Subject, number>> = {
   unclear: 0.7,
 };
 
+/** Unknown words that are less than this share of a question's terms are taken for asides. */
+const MIN_SHARE_OF_MAIN_WORDS = 0.25;
+
+/** From this `likeness` on, two questions are the same. */
+const SAME_QUESTION = 0.9;
+
 /** An answer, or all wordings together, have more words than a title, so more of them match by chance. */
 const LONG_TEXT_FACTOR = 0.75;
 
@@ -42,6 +48,7 @@ const KIND_WEIGHTS: Readonly<Record<EntryKind, number>> = {
   setting: 0.85,
   failure: 0.8,
   lesson: 0.55,
+  quiz: 0.55,
   preset: 0.55,
   measurement: 0.55,
   bug: 0.4,
@@ -135,8 +142,19 @@ function coveringMatches(query: Query, subject: Subject): Match[] {
     .filter(({ found, coverage }) => coverage >= MIN_COVERAGE || quotes(query, found));
 }
 
-const isAnswer = (query: Query, subject: Subject, found: IndexedEntry): boolean =>
-  shareInOneText(query, found) >= MIN_SHARE_IN_ONE_TEXT[subject] ||
+/**
+ * Whether a word that we don't know may be what the question is about. It's only an aside if it stands among many known words,
+ * or if these ask one of the entry's questions without it: "How on earth is a leader elected?"
+ */
+function lacksMainWord(index: EntryIndex, query: Query, { names }: IndexedEntry): boolean {
+  const unknown = unknownTerms(query);
+  if (unknown.length < MIN_SHARE_OF_MAIN_WORDS * query.terms.length) return false;
+  const rest = { ...query, terms: query.terms.filter((term) => !unknown.includes(term)) };
+  return names.every((name) => likeness(index, rest, name) < SAME_QUESTION);
+}
+
+const isAnswer = (index: EntryIndex, query: Query, subject: Subject, found: IndexedEntry): boolean =>
+  (shareInOneText(query, found) >= MIN_SHARE_IN_ONE_TEXT[subject] && !lacksMainWord(index, query, found)) ||
   quotes(query, found) ||
   hasPhrase(query, found.answer);
 
@@ -153,6 +171,13 @@ function withFunctionsInSight(ranked: readonly Match[], count: number): Match[] 
   return [...new Set([...firstThree, ...ranked])];
 }
 
+/** All quizzes have the same wordings, so their scores say nothing. Those of the first chapters come first. */
+const namedQuizzes = (index: EntryIndex, { defined }: Query): IndexedEntry[] =>
+  index
+    .all()
+    .filter(({ entry, names }) => entry.kind === 'quiz' && names.some((name) => name.join(' ') === defined))
+    .slice(0, MAX_OF_ONE_KIND);
+
 export interface Answers {
   /** Best first. */
   readonly entries: readonly Entry[];
@@ -160,7 +185,7 @@ export interface Answers {
   readonly isSure: boolean;
 }
 
-/** An entry with exactly the typed title is the first. Next are those for a figure of the paper, or for a project. */
+/** An entry with exactly the typed title is the first. Next are those for a figure of the paper or a project, and quizzes. */
 export function bestAnswers(index: EntryIndex, typed: string): Answers {
   const query = readQuery(index, typed);
   const subject = subjectOf(index, query);
@@ -174,9 +199,9 @@ export function bestAnswers(index: EntryIndex, typed: string): Answers {
     .withTitle(typed)
     .filter(({ entry }) => entry.kind !== 'lab' || [entry.title, entry.id].includes(typed.trim()));
   const ofFigure = keysOfFigure(typed).flatMap((key) => index.all().filter(({ entry }) => entryKey(entry) === key));
-  const named = [...titled, ...ofFigure, ...entriesOfProject(index, query.words)];
+  const named = [...titled, ...ofFigure, ...entriesOfProject(index, query.words), ...namedQuizzes(index, query)];
   const [best] = good;
-  const isSure = named.length > 0 || (best !== undefined && isAnswer(query, subject, best.found));
+  const isSure = named.length > 0 || (best !== undefined && isAnswer(index, query, subject, best.found));
   const functionCount = isSure || subject === 'raft' ? 1 : 2;
   const ordered = query.wantsExplanation ? good : withFunctionsInSight(good, functionCount);
   const entries = [...named, ...ordered.map(({ found }) => found)].map(({ entry }) => entry);

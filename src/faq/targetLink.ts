@@ -24,5 +24,6 @@ export function targetLink(target: Target): string {
   if ('bug' in target) return linkToText(bugScenario(target.bug, BUG_TEXTS[target.bug]));
   if ('lab' in target) return linkToText(findLab(target.lab)?.text ?? '');
   if ('failure' in target) return `${currentLanguage()}/${failurePath(target.failure)}`;
+  if ('quiz' in target) return TOOLS.lessons.link; // only an attempt at a quiz has a link
   return TOOLS['tool' in target ? target.tool : 'exercises'].link;
 }

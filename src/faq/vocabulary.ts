@@ -101,7 +101,7 @@ group: 副本组, 复制组
 multi: multiple, 多个
 transaction: 事务
 two phase: 2pc, 两阶段, 二阶段
-byzantine: malicious, bft, pbft, 拜占庭, 恶意, 作恶
+byzantine: malicious, lies, lying, liar, hack, hacker, bft, pbft, 拜占庭, 恶意, 作恶, 说谎, 撒谎, 黑客
 odd: 奇数
 even: 偶数
 one: single, 1, 一个, 单个, 一台, 单
@@ -181,6 +181,7 @@ breakpoint: break point, 断点
 simulate: emulate, pretend, mimic, sim, 模拟
 teacher: professor, instructor, 老师
 analyze: analyse
+summary: summarize, summarise
 visualize: visualise
 small: tiny, smaller, 太小, 缩小
 font: letters, typeface, 字体, 字号, 文字
@@ -202,6 +203,7 @@ animation: playback, 动画, 播放
 speed: pace, tempo, 速度
 enlarge: magnify, zoom, 放大
 grade: 成绩, 评分, 打分, 批改, 判分, 分数
+quiz: quizzes, 测验
 exam: midterm, 考试, 期末, 期中
 practice: practise, 练习, 刷题, 做题
 embed: 嵌入, 内嵌, 嵌到
@@ -220,7 +222,7 @@ not: no, never, cannot, cant, unable, without, doesn, doesnt, don, dont, isn, di
 export const FILLER: string = verbatim`
 a about actually also am an and any anybody anyone are as at be because been being but by can could did do does doing
 done during each else etc exactly explain for from get gets getting got had happen happened happening happens has have having he
-hello help here hi how i if in into is issue it its itself just kind let may me mean meaning means might must my need needed needs
+hello help here hi how i if in into is issue it its just kind let may me mean meaning means might must my need needed needs
 of ok okay on or our please possible problem purpose question questions really reason regarding s shall should so some
 someone something still such t than that the their them then there these they this those to understand understanding us use used
 uses using via want was way we were what whats when where whether which while who whose why will with work works would you your

@@ -102,7 +102,7 @@ export const ELECTIONS: Topic = {
     {
       id: 'when-to-vote',
       question: later`When does a server grant its vote?`,
-      wordings: later`how does a follower decide who to vote for | why is my RequestVote rejected | can a node vote twice or change its vote | does a candidate vote for another candidate | voting rules first come first served | how many votes does a server give per term | conditions for granting a vote | what does a RequestVote contain`,
+      wordings: later`how does a follower decide who to vote for | why is my RequestVote rejected | can a node vote twice or change its vote | does a candidate vote for another candidate | voting rules first come first served | how many votes does a server give per term | conditions for granting a vote | what does a RequestVote contain | who can vote`,
       answer: later`A server grants its vote if the candidate’s term isn’t behind its own, it has voted for nobody else in that term, and the candidate’s log is at least as up to date. The first such candidate gets it.`,
       section: 'paper §5.2',
       clip: {

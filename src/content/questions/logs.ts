@@ -269,7 +269,7 @@ export const LOGS: Topic = {
     {
       id: 'slow-follower',
       question: later`Does one slow follower slow down every write?`,
-      wordings: later`does the leader wait for all replicas before it replies | is raft replication synchronous or asynchronous | does a lagging node block the cluster | slow follower write latency straggler | should the leader wait for AppendEntries replies | a follower doesn’t respond`,
+      wordings: later`does the leader wait for all replicas before it replies | does the leader wait for all followers | is raft replication synchronous or asynchronous | does a lagging node block the cluster | slow follower write latency straggler | should the leader wait for AppendEntries replies | a follower doesn’t respond`,
       answer: later`The leader answers as soon as the fastest majority has the entry, so a slow minority doesn’t hold up a write. It keeps sending to the slow followers until they have it, too.`,
       section: 'paper §5.3',
       clip: {

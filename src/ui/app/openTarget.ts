@@ -54,6 +54,7 @@ export async function openTarget(target: Target): Promise<void> {
   }
   if ('bug' in target || ('at' in target && target.stop === undefined)) return report(await openMoment(target));
   if ('lab' in target) return watchLab(target.lab);
+  if ('quiz' in target) return void (await openLesson(target.quiz));
   if (!isLesson(target.scenario)) return loadPreset(target.scenario);
   await openLesson(target.scenario, 'at' in target ? target.stop : 0);
 }

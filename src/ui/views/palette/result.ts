@@ -28,6 +28,7 @@ export interface Result {
 
 const KIND_NAMES: Readonly<Record<Exclude<EntryKind, 'question' | 'action'>, Untranslated>> = {
   lesson: later`Lesson`,
+  quiz: later`Test yourself`,
   stop: later`Lesson`,
   preset: later`Scenario`,
   caption: later`Scenario`,

@@ -114,6 +114,21 @@ describe('the search', () => {
     expect([first?.id, first?.group]).toEqual([id, undefined]);
   });
 
+  it.each([
+    ['does raft survive a lying node', 'question byzantine-faults'],
+    ['can raft survive a hacked server', 'question byzantine-faults'],
+    ['does the leader wait for all followers', 'question slow-follower'],
+    ['who can vote', 'question when-to-vote'],
+    ['does the leader vote for itself', 'question how-elections-work'],
+    ['get me a summary of raft', 'lesson crash-the-leader'],
+    ['summary of this run', 'tab-overview'],
+    ['quiz', 'quiz quiz-elections'],
+    ['test yourself', 'quiz quiz-elections'],
+  ])('is sure that "%s" means %s, among the English texts', (typed, id) => {
+    const [first] = results(typed);
+    expect([first?.id, first?.group]).toEqual([id, undefined]);
+  });
+
   it('puts all results under a heading if it’s unsure', () => {
     expect(new Set(results('split brain pizza oven recipe').map(({ group }) => group))).toEqual(
       new Set(['Closest questions']),
