@@ -53,6 +53,28 @@ test('a remote control goes through the link for the lecture, forward and back',
     await page.keyboard.press('PageUp');
     await expect(body).toContainText(text);
   }
+
+  await test.step('its blank button blanks the screen, and the next key only brings it back', async () => {
+    const blank = page.getByRole('dialog', { name: 'Blank screen' });
+    await page.keyboard.press('PageDown');
+    await expect(body).toContainText('Is b committed');
+    const step = await playground.step();
+    async function blankAndReturn(key: string, next: string): Promise<void> {
+      await page.keyboard.press(key);
+      expect(await blank.boundingBox({ timeout: 5000 })).toEqual({ x: 0, y: 0, ...page.viewportSize() });
+      await page.keyboard.press(next);
+      await expect(blank).toHaveCount(0);
+    }
+    await blankAndReturn('.', 'PageDown');
+    await blankAndReturn('b', 'b');
+    await playground.presentInWindow();
+    await blankAndReturn('b', 'ArrowRight');
+    await blankAndReturn('.', 'Space');
+    await playground.frames(10);
+    expect(await playground.step()).toBe(step);
+    await page.keyboard.press('PageDown');
+    await expect(body).toContainText('counts copies only');
+  });
 });
 
 test('a presentation skips a chapter’s test, and can go back a lesson', async ({ playground, page }) => {

@@ -15,6 +15,7 @@ import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
+import { blankActionOf } from './blankScreen.ts';
 import { isCharacterKey } from './characterKeys.ts';
 import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
@@ -113,7 +114,7 @@ export default function Keys(): null {
     for (const key of ACTIONS.flatMap(({ keys = [] }) => keys)) {
       bindings[key] = (event) => {
         const state = pageStore.getState();
-        const action = keyBindings(selectArea(state)).get(key);
+        const action = blankActionOf(key, state) ?? keyBindings(selectArea(state)).get(key);
         if (!action || (action.group !== 'page' && (!selectIsRunVisible(state) || state.isLoadingJob))) return;
         if (isCharacterKey(key) && !takesCharacterKey(action, state)) return;
         const isCombination = key.startsWith('$mod');

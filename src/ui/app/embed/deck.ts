@@ -44,7 +44,7 @@ export function watchDeckKeys(isInDeck: () => boolean, post: (event: DeckEvent) 
     if (target instanceof Element && target.closest('dialog, [role=menu], input:not([type=range])')) return;
     if (/^\S$/.test(key) && !pageStore.getState().hasCharacterKeys) return;
     // Somebody who has come by Tab needs Space and the arrows for the controls.
-    if (!key.startsWith('Page') && hasTabbed) return;
+    if (/^( |Arrow)/.test(key) && hasTabbed) return;
     press.preventDefault();
     press.stopImmediatePropagation();
     post({ raft: 'key', key, keyCode });
