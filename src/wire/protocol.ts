@@ -72,9 +72,9 @@ export type EngineRequest =
   | { readonly type: 'seekStop'; readonly stop: number; readonly budgetMs: number; readonly goesOn: boolean }
   /**
    * Performs a user command at the cursor, at the shown time `tick`. In the past, this forks a branch. Fails if the command isn't
-   * possible here.
+   * possible here. Commands with the same `press` are undone together.
    */
-  | { readonly type: 'perform'; readonly command: Command; readonly tick: Tick }
+  | { readonly type: 'perform'; readonly command: Command; readonly tick: Tick; readonly press?: number }
   /** Removes the annotation `replaced`, and adds `action` at the cursor, at the shown time `tick`. The run doesn't change. */
   | {
       readonly type: 'annotate';
@@ -96,7 +96,7 @@ export type EngineRequest =
       readonly awaitsAnswers: boolean;
       readonly data?: JobData;
     }
-  /** Undoes or redoes the last user command on this branch, and moves the cursor to it. */
+  /** Undoes or redoes the user commands of the last press on this branch, and moves the cursor to them. */
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
   /** Goes to a branch with these lines, which is forked if there is none. */

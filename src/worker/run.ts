@@ -174,7 +174,7 @@ export function createRunHandler(clock: WallClock = null, stepper: Stepper = MAR
         return frame(timeline, reached, reached);
       }
       case 'perform': {
-        const refusal = performUserCommand(timeline, request.command, request.tick);
+        const refusal = performUserCommand(timeline, request.command, request.tick, request.press);
         return refusal === null ? frame(timeline, true, true) : failedReply({ code: 'refused', refusal });
       }
       case 'annotate':

@@ -17,6 +17,9 @@ import { branchById, moveCursorTo, seek, seekOnBranch, type Timeline } from './t
 /** Above this limit, the least recently used branch is discarded. */
 export const MAX_BRANCHES = 50;
 
+/** The press that has made a command, if it may have made several. Branches share their commands' objects. */
+const pressOf = new WeakMap<UserCommand, number | object>();
+
 /** Tries a command at the cursor without changing the timeline. `refusal` is null if the command is possible. */
 function tryOut(timeline: Timeline, command: Command, tick: Tick) {
   const { director, now } = timeline.place.world;
@@ -35,14 +38,21 @@ export function refusalAtCursor(timeline: Timeline, command: Command, tick: Tick
 
 /**
  * Performs a command at the cursor. At the end of a branch it extends the branch, and in the past it forks a new one. Returns
- * null on success, or the reason why the command was refused.
+ * null on success, or the reason why the command was refused. Commands with the same `press` are undone together.
  */
-export function performUserCommand(timeline: Timeline, command: Command, tick: Tick): CommandRefusal | null {
+export function performUserCommand(
+  timeline: Timeline,
+  command: Command,
+  tick: Tick,
+  press?: number,
+): CommandRefusal | null {
   const { place } = timeline;
   const { time, world, events, refusal } = tryOut(timeline, command, tick);
   if (refusal !== null) return refusal;
   forkIfInPast(timeline, time.tick);
-  timeline.branch.userCommands = [...timeline.branch.userCommands, { ...time, command }];
+  const userCommand: UserCommand = { ...time, command };
+  if (press) pressOf.set(userCommand, press);
+  timeline.branch.userCommands = [...timeline.branch.userCommands, userCommand];
   timeline.undone = [];
   timeline.revision += 1;
   moveCursorTo(timeline, moveHead(timeline.branch, positionAfter(place, { world, events }, place.done + 1)));
@@ -56,6 +66,8 @@ export function performUserCommand(timeline: Timeline, command: Command, tick: T
 export function solveGoal(timeline: Timeline): boolean {
   const solution = goalSolutionCommands(timeline.place.world);
   if (solution.length === 0) return false;
+  // The reader steps through a puzzle's solution, with a press for each move.
+  if (!openPuzzle(timeline.place.world.director)) for (const one of solution) pressOf.set(one, solution);
   forkIfInPast(timeline, timeline.tick);
   timeline.branch.userCommands = [...timeline.branch.userCommands, ...solution];
   timeline.undone = [];
@@ -70,8 +82,21 @@ function forkIfInPast(timeline: Timeline, tick: Tick): void {
   if (hasLater || !isBranchEnd(branch, place)) timeline.branch = addFork(timeline, tick);
 }
 
-/** Undoes the branch's last user command, by switching to a branch without it. Returns false if there is no command. */
+/** Undoes the user commands of the branch's last press. Returns false if there is no command. */
 export function undo(timeline: Timeline): boolean {
+  const lastPress = () => {
+    const last = timeline.branch.userCommands.at(-1);
+    return last && pressOf.get(last);
+  };
+  const press = lastPress();
+  if (!undoCommand(timeline)) return false;
+  // Redo needs only the branch that has them all.
+  while (press && lastPress() === press && undoCommand(timeline)) timeline.undone.pop();
+  return true;
+}
+
+/** Undoes the branch's last user command, by switching to a branch without it. Returns false if there is no command. */
+function undoCommand(timeline: Timeline): boolean {
   const { branch } = timeline;
   const userCommand = branch.userCommands.at(-1);
   if (!userCommand) return false;

@@ -17,11 +17,11 @@ function outcomeOf(world: World): string {
 }
 
 /** Returns false, and changes nothing, if the spare would change what has happened: a script could count `all` processes, for example. */
-export async function addSpare(session: Session): Promise<boolean> {
+export async function addSpare(session: Session, press?: number): Promise<boolean> {
   const { scenario } = session.store.getState();
   const { spares, hiddenSpares } = scenario.setup;
   const setup = { ...scenario.setup, spares: spares + 1, hiddenSpares: Math.min(hiddenSpares, spares) + 1 };
   const read = reparse({ ...scenario, setup });
   const isSame = (a: World, b: World) => outcomeOf(a) === outcomeOf(b);
-  return read.ok && session.replayAs(read.scenario, isSame);
+  return read.ok && session.replayAs(read.scenario, isSame, press);
 }

@@ -181,9 +181,12 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
     unavailable: ({ world }) =>
       world?.nodes.some(({ health }) => health !== 'up') ? null : t`everything is already running`,
     run: async (session, { world }) => {
-      const has = (wanted: 'down' | 'paused') => world?.nodes.some(({ health }) => health === wanted);
-      if (world && has('down')) await session.perform(restartCrashedCommand(world));
-      if (world && has('paused')) await session.perform(resumePausedCommand(world));
+      if (!world) return;
+      const has = (wanted: 'down' | 'paused') => world.nodes.some(({ health }) => health === wanted);
+      await session.performAll([
+        ...(has('down') ? [restartCrashedCommand(world)] : []),
+        ...(has('paused') ? [resumePausedCommand(world)] : []),
+      ]);
     },
   },
 ];

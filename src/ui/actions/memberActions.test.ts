@@ -7,6 +7,7 @@ import { countStops } from '../../model/scenario/director.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { clerksOf, serversOf, type World } from '../../model/world.ts';
 import { scenarioSourceText } from '../../scenario/sourceText.ts';
+import { createScriptHistory } from '../script/scriptHistory.ts';
 import { pageOf, read, testSession } from '../session/page.fixture.ts';
 import type { Session } from '../session/session.ts';
 import { withUserCommands } from '../store/selectors.ts';
@@ -32,6 +33,7 @@ describe('adding a server', () => {
   /** Tries it after 400 ms of a scenario. */
   async function add(lines: string, before: Command[] = []) {
     const { session, state } = testSession();
+    createScriptHistory(session);
     await session.load(read(`raft 1\n${lines}\n`), { cursor: { tick: 200 } });
     for (const command of before) await session.perform(command);
     await session.seek({ tick: 400 });
@@ -56,6 +58,12 @@ describe('adding a server', () => {
     const [n1, , , , n5] = serversOf(state().world as World);
     expect(n1?.raft.members.voters).toContain('n5');
     expect(n5?.machine).toEqual(n1?.machine);
+  });
+
+  it('is undone at once, with the spare server that it needed', async () => {
+    const { session, state } = await add('nodes 3\ntimeout n1');
+    await session.undo();
+    expect(scenarioSourceText(withUserCommands(state()))).not.toMatch(/spares|add/);
   });
 
   it.each([

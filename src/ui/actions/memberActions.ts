@@ -202,10 +202,11 @@ function addServerAction(id: 'add-server' | 'add-learner', label: Untranslated):
     run: async (session, state) => {
       const offer = firstOffer(state);
       if (offer) return session.perform(offer.command);
-      if (!findHiddenSpare(state)) await (await import('./addSpare.ts')).addSpare(session);
+      const press = session.newPress();
+      if (!findHiddenSpare(state)) await (await import('./addSpare.ts')).addSpare(session, press);
       const spare = findHiddenSpare(session.store.getState());
       const as = id === 'add-learner' ? 'learner' : 'voter';
-      if (spare) return session.perform({ type: 'add', nodes: [selectorForId(spare)], as });
+      if (spare) return session.perform({ type: 'add', nodes: [selectorForId(spare)], as }, press);
       notify(session.store, {
         tone: 'info',
         title: t`No server was added`,

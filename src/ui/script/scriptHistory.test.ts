@@ -10,9 +10,10 @@ import { currentLink, openLink } from '../app/permalink.ts';
 import { pageOf, read } from '../session/page.fixture.ts';
 import { readBackups } from '../store/saved/saved.ts';
 import { STORAGE_KEYS, writeStorage } from '../store/saved/storage.ts';
-import { selectCanRedo, selectCanUndo, withUserCommands } from '../store/selectors.ts';
+import { selectCanRedo, selectCanUndo, selectUserCommands, withUserCommands } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import { nextHistory } from '../store/texts.ts';
+import { showArea } from '../store/view.ts';
 import { crash, editorWith } from './editor.fixture.ts';
 import { verdictOf } from './marks.ts';
 import { selectRunText } from './scriptText.ts';
@@ -241,3 +242,26 @@ for (const [numRuns, suite] of [
     await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 40, size: 'max' }), walk), { numRuns, seed: 1 });
   });
 }
+
+it.each(['play', 'learn'] as const)(
+  'in %s, Undo and Redo treat the commands of one press as one change',
+  async (area) => {
+    const { session, state, settle } = await editorWith(START);
+    showArea(area, session.store);
+    const byHand = () => selectUserCommands(state()).map(({ command }) => command);
+    const presses = [[crash('n1')], [RESTART, crash('n2'), crash('n3')], [crash('n2')], [crash('n1'), crash('n1')]];
+    // The engine refuses the third press, and half of the last. No press waits for the one before.
+    await Promise.all(presses.map(session.performAll));
+    const all = [crash('n1'), RESTART, crash('n2'), crash('n3'), crash('n1')];
+    expect(byHand()).toEqual(all);
+    const moves = [
+      ...[4, 1, 0].map((left) => [session.undo, left] as const),
+      ...[1, 4, 5].map((left) => [session.redo, left] as const),
+    ];
+    for (const [move, left] of moves) {
+      await move();
+      await settle();
+      expect(byHand()).toEqual(all.slice(0, left));
+    }
+  },
+);

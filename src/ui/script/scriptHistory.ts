@@ -56,7 +56,9 @@ export function createScriptHistory(session: Session): ScriptHistory {
     // Share writes its note key by key.
     const isWritingNote =
       state.dialog === 'share' && selectAnnotations(state).length >= selectAnnotations(before).length;
-    const next = withVersion(texts, { text, reached: to }, from, isWritingNote ? 'note' : null);
+    const press = session.shownPress();
+    const group = press ? `press:${press}` : isWritingNote ? 'note' : null;
+    const next = withVersion(texts, { text, reached: to }, from, group);
     // Only somebody who has typed in the text will miss its lines.
     if (state.draft === shown && hasOtherCommands(state, before))
       notify(

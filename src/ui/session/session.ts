@@ -219,13 +219,31 @@ export function createSession({
     if (!getState().playing) notify(notices.bugScenarioPausedNotice(play));
   }
 
+  let presses = 0;
+  /** Returns a number for the changes of one press, which Undo takes back together. */
+  const newPress = (): number => ++presses;
+  /** The press whose change is being written into the store. */
+  let shownPress: number | undefined;
+
+  function showPress(press: number | undefined, show: () => void): void {
+    shownPress = press;
+    show();
+    shownPress = undefined;
+  }
+
+  /** Performs the commands of one press, in order. */
+  async function performAll(commands: readonly Command[]): Promise<void> {
+    const press = newPress();
+    await Promise.all(commands.map((command) => perform(command, press)));
+  }
+
   /** Performs a command at the current time. If that time is in the past, a new branch starts. */
-  async function perform(command: Command): Promise<void> {
+  async function perform(command: Command, press?: number): Promise<void> {
     let before = getState();
     await change(
       () => {
         before = getState();
-        return { type: 'perform', command, tick: Math.floor(before.shownAt) };
+        return { type: 'perform', command, tick: Math.floor(before.shownAt), ...(press && { press }) };
       },
       () => {
         followLesson(before);
@@ -238,6 +256,7 @@ export function createSession({
         const parent = branches.find(({ id }) => id === branch)?.parent ?? null;
         notify(notices.newBranchNotice(parent === null ? null : () => void switchBranch(parent)));
       },
+      press,
     );
   }
 
@@ -307,7 +326,7 @@ export function createSession({
   const moveInPlay: HistoryMove = (by) =>
     selectArea(getState()) === 'play' && !getState().isLoadingJob ? moveInHistory(by) : null;
 
-  /** Goes to the previous text, or else undoes the last user command on this branch. In a lesson, it also pauses. */
+  /** Goes to the previous text, or else undoes the last press's commands on this branch. In a lesson, it also pauses. */
   const undo = () =>
     moveInPlay(-1) ??
     change(
@@ -325,7 +344,7 @@ export function createSession({
       },
     );
 
-  async function change(request: () => EngineRequest, onDone: () => void = () => {}): Promise<void> {
+  async function change(request: () => EngineRequest, onDone: () => void = () => {}, press?: number): Promise<void> {
     if (getState().isLoadingJob) return; // it was chosen for the run that the job replaces
     requests.begin();
     await ask(request, (reply) => {
@@ -333,7 +352,7 @@ export function createSession({
         pause();
         return requests.refuse(reply, t`That didn’t work`);
       }
-      requests.show(reply);
+      showPress(press, () => requests.show(reply));
       if (reply.nextAt === NEVER) pause();
       onDone();
       const ignored = reply.events.findLast((event) => event.step === reply.step && event.type === 'CommandIgnored');
@@ -384,14 +403,18 @@ export function createSession({
     requests.askSequence(restore({ ...getState(), ...futures }, (all) => typeof all !== 'function' && setState(all)));
 
   /** Replays the run with all its branches as another scenario. Returns false, and keeps the old run, unless `isSame` agrees. */
-  async function replayAs(scenario: Scenario, isSame: (old: World, replayed: World) => boolean): Promise<boolean> {
+  async function replayAs(
+    scenario: Scenario,
+    isSame: (old: World, replayed: World) => boolean,
+    press?: number,
+  ): Promise<boolean> {
     let isReplaced = false;
     function* replay() {
       const old = getState();
       const replayed = yield* restoreRun({ ...old, scenario }, data, SEEK_SLICE_MS);
       if (typeof replayed !== 'function' && old.world && replayed.world && isSame(old.world, replayed.world)) {
         isReplaced = true;
-        setState({ ...replayed, before: null, preset: null });
+        showPress(press, () => setState({ ...replayed, before: null, preset: null }));
         onNewRun();
       } else yield* restore(old, (all) => typeof all !== 'function' && setState(all));
     }
@@ -412,6 +435,9 @@ export function createSession({
     restart,
     showBug,
     perform,
+    performAll,
+    newPress,
+    shownPress: () => shownPress,
     annotate,
     undo,
     redo,

@@ -178,7 +178,7 @@ function Foot(props: {
   const change = async () => {
     if (applyBlocker !== null) return;
     close();
-    for (const command of commands) await session.perform(command);
+    await session.performAll(commands);
   };
   return (
     <>

@@ -90,6 +90,6 @@ async function apply(tool: ToolbarTool): Promise<string | null> {
   if (state.world === null) return t`the engine is still starting`;
   const plan = tool(state.world, selectSelectedNode(state));
   if ('unavailable' in plan) return plan.unavailable;
-  for (const command of plan.commands) void session.perform(command);
+  void session.performAll(plan.commands);
   return null;
 }

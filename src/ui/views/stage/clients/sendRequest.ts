@@ -23,8 +23,8 @@ export function sendRequest(typed: string, chosen: NodeId, losesAnswer: boolean)
   if (health === 'down') return t`${id} has crashed. Restart it, or choose another client.`;
   // The answer to the earlier request would be lost instead.
   if (losesAnswer && pending) return t`To lose this answer, wait until ${id} is idle, or choose another client.`;
-  if (losesAnswer) void session.perform(loseAnswerCommand(id));
-  void session.perform(command).then(() => losesAnswer && inspectRequestOf(id));
+  if (losesAnswer) void session.performAll([loseAnswerCommand(id), command]).then(() => inspectRequestOf(id));
+  else void session.perform(command);
   return '';
 }
 
