@@ -4,7 +4,10 @@
 const embed = new URLSearchParams(location.search).get('embed');
 document.documentElement.toggleAttribute('data-embedded', embed !== null);
 
-// A frame shrinks its content to fit. One that is too narrow for that is laid out like a phone's window, and may scroll.
+// Any frame leaves scrolling to the page around it, also without `?embed`: src/ui/browser/guest.ts.
+document.documentElement.toggleAttribute('data-in-frame', window !== top);
+
+// An embed shrinks its content to fit. One that is too narrow for that is laid out like a phone's window, and may scroll.
 const wide = matchMedia('(min-width: 30rem)');
 wide.onchange = () => document.documentElement.toggleAttribute('data-fitted', embed !== null && wide.matches);
 wide.onchange();

@@ -1,4 +1,4 @@
-// An embed is a guest in a long page: it leaves vertical wheels and swipes to that page, and never scrolls it or takes its focus.
+// A frame is a guest in a long page: it leaves vertical wheels and swipes to that page, and never scrolls it or takes its focus.
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Frame, Locator, Page } from '@playwright/test';
@@ -18,11 +18,16 @@ interface Point {
 }
 
 /** Opens an article with a field at its top, which has the focus, and an embed of each link further down. */
-async function openArticle(page: Page, origin: 'same' | 'other', links: readonly string[]): Promise<Frame[]> {
+async function openArticle(
+  page: Page,
+  origin: 'same' | 'other',
+  links: readonly string[],
+  query = '?embed',
+): Promise<Frame[]> {
   const base = test.info().project.use.baseURL;
   const frames = links.map(
     (link) =>
-      `<iframe src="${base}?embed#v=1&${link}" width="800" height="580" style="max-width: 100%; border: 0; display: block"></iframe>`,
+      `<iframe src="${base}${query}#v=1&${link}" width="800" height="580" style="max-width: 100%; border: 0; display: block"></iframe>`,
   );
   const body = `<!doctype html><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
     <body style="margin: 0"><div style="height: ${FRAME_TOP}px"><input></div>${frames.join('')}<div style="height: 3000px"></div>
@@ -204,6 +209,32 @@ for (const origin of ['same', 'other'] as const) {
     });
   });
 }
+
+test('a frame without ?embed scrolls its article', { tag: '@phone' }, async ({ page, isMobile }) => {
+  const frame = (await openArticle(page, 'same', [LESSON], ''))[0]!;
+  await page.evaluate((top) => scrollTo(0, top), FRAME_TOP);
+  await isReady(frame);
+  await expectScrolling(page, frame, isMobile ? 'swipe' : 'wheel', ['.ring', '.lesson-slider input']);
+});
+
+test('five logs fit the frame that Share offers', async ({ page }) => {
+  const frame = (await openArticle(page, 'same', ['p=leader-crash&at=300.1806&tab=logs']))[0]!;
+  await page.evaluate((top) => scrollTo(0, top), FRAME_TOP);
+  await isReady(frame, 300);
+  await expect(frame.locator('[data-row=n5] [data-entry]').first()).toBeInViewport({ ratio: 0.99 });
+  expect(await frame.locator('.log-scroller').evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+});
+
+test('that frame shows a task’s question and its logs on a phone', { tag: '@phone-only' }, async ({ page }) => {
+  for (const [i, frame] of (await openArticle(page, 'same', ['practice=4711', 'task=2'])).entries()) {
+    await page.evaluate((top) => scrollTo(0, top), FRAME_TOP + i * 580);
+    const question = (await frame.locator('.drawn-verdict').first().boundingBox())!;
+    const buttons = (await frame.locator('.drawn-controls').boundingBox())!;
+    const lastLog = (await frame.locator('.drawn-cells').last().boundingBox())!;
+    expect(question.y + question.height).toBeLessThan(buttons.y);
+    expect(lastLog.y + lastLog.height).toBeLessThan(question.y);
+  }
+});
 
 test('a lesson that goes on leaves its reader further down, and Tab brings it back', async ({ page }) => {
   const frame = (await openArticle(page, 'same', [LESSON]))[0]!;

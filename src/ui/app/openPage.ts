@@ -1,5 +1,6 @@
 // Starts the page: it shows the run of the URL, or the run before a reload.
 
+import { isInFrame } from '../browser/moveFocus.ts';
 import { isReload, navigationType } from '../firstVisit/reader.ts';
 import { watchLinearizability } from '../session/historyVerdict.ts';
 import { isLoadFailure, notifyLoadFailure, OPENING_FAILURE } from '../session/loadFailure.ts';
@@ -21,7 +22,9 @@ export async function openPage(onShown: () => void): Promise<void> {
   // The single file's workers start from blobs anyway.
   if (origin === 'null' && !isSingleFile)
     (await import('../workers/workersWithoutOrigin.ts')).enableWorkersWithoutOrigin();
-  const frame = isEmbedded ? await import('./embed/embed.ts') : null;
+  const guest = isEmbedded || isInFrame() ? await import('./embed/embed.ts') : null;
+  guest?.watchSliderSwipes();
+  const frame = isEmbedded ? guest : null;
   frame?.prepareFrame();
   watchPresentation();
   watchLinearizability(pageStore, backgroundEngine.judge);

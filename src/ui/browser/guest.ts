@@ -1,9 +1,9 @@
-// An embed is a guest in its page, and leaves vertical wheels and swipes to it.
+// In any frame, the web app is a guest in another page, and leaves vertical wheels and swipes to it.
 import { useSyncExternalStore } from 'react';
 
 /** A presentation and a slide of a deck have no page to scroll. theme/controls.css has the same selector. */
 export const isGuest = (): boolean =>
-  document.documentElement.matches('[data-embedded]:not([data-presenting], [data-in-deck])');
+  document.documentElement.matches('[data-in-frame]:not([data-presenting], [data-in-deck])');
 
 function watchRoot(onChange: () => void): () => void {
   const observer = new MutationObserver(onChange);

@@ -1,7 +1,7 @@
 // Moves the focus at moments that the user hasn't chosen, such as when a view appears.
 import { scrollIntoSight } from './scrollIntoSight.ts';
 
-const isInFrame = (): boolean => window !== window.top;
+export const isInFrame = (): boolean => window !== window.top;
 
 /** Whether this is an iframe, and the focus is in the page around it. That page keeps its focus. */
 export const isFocusOutside = (): boolean => isInFrame() && !document.hasFocus();

@@ -70,7 +70,7 @@ function StageAndView({ id, hasProblem }: { readonly id: string; readonly hasPro
   const share = saved.defaultLayout?.tabs ?? defaultShare;
   const group = useGroupRef();
   useEffect(() => void group.current?.setLayout({ stage: 100 - share, tabs: share }), [group, share]);
-  // In an embed, a finger that moves up or down scrolls the surrounding page, and must not also drag the separator.
+  // In a frame, a finger that moves up or down scrolls the surrounding page, and must not also drag the separator.
   const isGuest = useIsGuest();
   const isSwiped = useMedia('(pointer: coarse)') && isGuest;
   return (

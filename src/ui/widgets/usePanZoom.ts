@@ -27,7 +27,27 @@ function sidewaysPx({ shiftKey, deltaX, deltaY }: WheelEvent): number {
   return Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : 0;
 }
 
-/** In an embed, as in an embedded map, the plain wheel scrolls the surrounding page, and only Ctrl or ⌘ makes it zoom. */
+/** How far one notch of a mouse's wheel scrolls, and its zoom as a power of 2. */
+const NOTCH_PX = 100;
+const NOTCH_ZOOM = 0.2;
+/** The px of a wheel event's units, by `deltaMode`: pixels, lines and pages. */
+const WHEEL_UNITS_PX = [1, 25, 500];
+
+/**
+ * Returns a wheel event's zoom, as a power of 2. A trackpad's pinch comes as small turns with Ctrl, which count tenfold.
+ * d3-zoom would do the same to a mouse's notch.
+ */
+export function wheelZoom({
+  deltaY,
+  deltaMode,
+  ctrlKey,
+}: Pick<WheelEvent, 'deltaY' | 'deltaMode' | 'ctrlKey'>): number {
+  const notches = (Math.abs(deltaY) * (WHEEL_UNITS_PX[deltaMode] ?? 1)) / NOTCH_PX;
+  const isPinch = ctrlKey && notches < 0.5;
+  return -Math.sign(deltaY) * NOTCH_ZOOM * (isPinch ? Math.min(10 * notches, 1) : notches);
+}
+
+/** In a frame, as in an embedded map, the plain wheel scrolls the surrounding page, and only Ctrl or ⌘ makes it zoom. */
 const isZooming = (event: WheelEvent): boolean =>
   sidewaysPx(event) === 0 && (!isGuest() || event.ctrlKey || event.metaKey);
 
@@ -47,6 +67,7 @@ export function usePanZoom(ref: RefObject<HTMLElement | null>, options: PanZoomO
 
     const behavior = zoom<HTMLElement, unknown>()
       .clickDistance(MAX_CLICK_MOVE_PX)
+      .wheelDelta(wheelZoom)
       .filter((event: MouseEvent | TouchEvent) => {
         if (event instanceof WheelEvent) return isZooming(event);
         if ('touches' in event) return (latest.current.dragPans && !isGuest()) || event.touches.length > 1;
@@ -75,7 +96,7 @@ export function usePanZoom(ref: RefObject<HTMLElement | null>, options: PanZoomO
       panBy(sidewaysPx(event));
     };
 
-    // d3-zoom would keep a finger from scrolling an embed's page. So it gets only pinches there, and a sideways drag pans here.
+    // d3-zoom would keep a finger from scrolling the page around a frame. So it gets only pinches there, and a sideways drag pans here.
     let drag: { readonly last: PointerEvent; readonly isPanning: boolean } | null = null;
     const beginDrag = (event: PointerEvent): void => {
       const { dragPans, isVertical } = latest.current;

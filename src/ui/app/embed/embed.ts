@@ -20,7 +20,8 @@ import { showArea } from '../../store/view.ts';
 import { session } from '../pageSession.ts';
 import { MAX_LINK_STEPS, openLink } from '../permalink.ts';
 import { type DeckEvent, isAtEdge, watchDeckKeys } from './deck.ts';
-import { watchSliderSwipes } from './sliderSwipes.ts';
+
+export { watchSliderSwipes } from './sliderSwipes.ts';
 
 const integerUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
 
@@ -82,7 +83,6 @@ function receive(command: v.InferOutput<typeof EmbedCommand>): void {
 export function prepareFrame(): void {
   // This must listen before the page's own keys do, which start with the first run.
   watchDeckKeys(() => lastInDeck !== null, post);
-  watchSliderSwipes();
   showArea('learn');
 }
 

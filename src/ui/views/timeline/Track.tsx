@@ -113,7 +113,7 @@ export function Track() {
   // Computed on every render, because the time axis can change under a pointer that doesn't move.
   const pointed = place && whatIsAt(place);
 
-  /** A finger's press in an embed. It seeks only once it's a tap or a sideways drag, because it may be a swipe. */
+  /** A finger's press in a frame. It seeks only once it's a tap or a sideways drag, because it may be a swipe. */
   const undecided = useRef<{ readonly press: PointerEvent; readonly point: HoverInfo } | null>(null);
 
   const goTo = ({ branch, mark, tick }: HoverInfo): void => {
