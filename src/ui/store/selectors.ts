@@ -40,6 +40,8 @@ export const selectCanUndo = (state: PageState): boolean =>
   state.canUndo || (selectArea(state) === 'play' && state.texts.index > 0);
 export const selectCanRedo = (state: PageState): boolean =>
   state.undone.length > 0 || (selectArea(state) === 'play' && state.texts.index < state.texts.versions.length - 1);
+/** Changes when another scenario or recording is opened, but not with an edit or Undo. */
+export const selectScenarioNumber = (state: PageState): number => state.texts.id;
 export const selectBranches = (state: PageState) => state.branches;
 export const selectBranch = (state: PageState) => state.branch;
 export const selectBusy = (state: PageState) => state.busy;

@@ -19,7 +19,7 @@ import { useMedia } from '../../browser/useMedia.ts';
 import { rootFontScale, useSize } from '../../browser/useSize.ts';
 import { Ruler } from '../../figures/Ruler.tsx';
 import { rulerMarks, type TimeWindow, timeScale } from '../../figures/timeWindow.ts';
-import { selectScenario } from '../../store/selectors.ts';
+import { selectScenario, selectScenarioNumber } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { useAnimatedRef } from '../../store/useAnimatedRef.ts';
@@ -48,9 +48,12 @@ import './spacetime.css';
 
 export default function Spacetime() {
   const [box, size] = useSize<HTMLDivElement>();
+  const scenarioNumber = usePage(selectScenarioNumber);
   return (
     <section ref={box} className="spacetime" aria-label={t`Space-time`}>
-      {size.width > 0 && size.height > 0 ? <DiagramView width={size.width} height={size.height} /> : null}
+      {size.width > 0 && size.height > 0 ? (
+        <DiagramView key={scenarioNumber} width={size.width} height={size.height} />
+      ) : null}
     </section>
   );
 }
@@ -61,8 +64,8 @@ function DiagramView({ width, height }: { readonly width: number; readonly heigh
   const scenario = useThrottled('tab', selectScenario);
   const whole = diagramSize({ width, height }, 1, isVertical, unit);
   const { window, ...controls } = useDiagramWindow(() => {
-    const { step, shownAt: tick } = pageStore.getState();
-    return initialSpanMs(scenario.setup, whole.length / unit, { step, tick });
+    const { step, shownAt: tick, scenario: newest } = pageStore.getState();
+    return initialSpanMs(newest.setup, whole.length / unit, { step, tick });
   });
   const traffic = useDiagramHistory(window);
   const frame = diagramSize({ width, height }, traffic?.lanes.length ?? 1, isVertical, unit);

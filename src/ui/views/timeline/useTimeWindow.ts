@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { fittedRunWindow, panWindow, scrollToTime, type TimeWindow, zoomWindow } from '../../figures/timeWindow.ts';
 import { outlineStore } from '../../store/outline.ts';
-import { selectHeadTick, selectUserCommands } from '../../store/selectors.ts';
+import { selectHeadTick, selectScenarioNumber, selectUserCommands } from '../../store/selectors.ts';
 import { type PageState, pageStore } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 
@@ -12,7 +12,7 @@ import { useThrottled } from '../../store/throttle.ts';
 export const selectTimelineEnd = (state: PageState, scriptEnd = 0): number =>
   fittedRunWindow(Math.max(selectHeadTick(state), scriptEnd, selectUserCommands(state).at(-1)?.tick ?? 0)).to;
 
-/** Returns the visible time window and functions to zoom and pan it. A zoomed window follows the playhead. */
+/** Returns the visible time window and functions to zoom and pan it. A zoomed window follows the playhead, and ends with its scenario. */
 export function useTimeWindow() {
   const scriptEnd = useStore(outlineStore)?.end.tick ?? 0;
   const to = useThrottled('timeline', (state) => selectTimelineEnd(state, scriptEnd));
@@ -27,6 +27,8 @@ export function useTimeWindow() {
       ),
     [],
   );
+
+  useEffect(() => pageStore.subscribe(selectScenarioNumber, () => setZoomedWindow(null)), []);
 
   const change = (move: (now: TimeWindow) => TimeWindow) =>
     setZoomedWindow((now) => {
