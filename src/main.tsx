@@ -9,6 +9,7 @@ import { watchFailedImports, watchFailedStyleSheets } from './ui/app/failedDownl
 import { applyLanguage, initialLanguage } from './ui/app/language.ts';
 import { openPage } from './ui/app/openPage.ts';
 import { watchBrowserTranslation } from './ui/browser/browserTranslation.ts';
+import { watchDoubleClicks } from './ui/browser/doubleClick.ts';
 import { watchFocus } from './ui/browser/focusSource.ts';
 import { keepFocus } from './ui/browser/keepFocus.ts';
 import { watchScrollHintClicks } from './ui/browser/moreBelow.ts';
@@ -29,6 +30,7 @@ for (const message of document.querySelectorAll('[data-start-failure]')) message
 watchBrowserTranslation();
 startBufferingKeys('page');
 watchFocus();
+watchDoubleClicks();
 keepFocus(() => pageStore.getState().playing);
 watchScrollHintClicks();
 cacheQuestionTexts();

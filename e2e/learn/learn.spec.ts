@@ -333,20 +333,33 @@ test('a reader who has done more than a task needs, and hasn’t solved it, is t
   await expect(playground.inRole('crashed')).toHaveCount(0);
 });
 
-test('a test that isn’t passed has a score and no tick, and the last one leads to the ending', async ({
-  playground,
-}) => {
+test('a test that isn’t passed has a score and no tick, and the last one leads to the ending', {
+  tag: '@phone',
+}, async ({ playground, isMobile }) => {
   const { page } = playground;
   await page.addInitScript(() => {
     localStorage.setItem('raft-playground.preferences', '{"speed":1}');
     localStorage.setItem('raft-playground.lessons', '{"finished":["terms"],"lesson":"quiz-clients","stop":2}');
+    addEventListener('click', (click) => Reflect.set(window, 'lastClick', click), true);
   });
   await playground.open('');
   for (const label of ['Continue', 'Continue', 'Continue', 'Next']) {
     await page.getByRole('button', { name: 'Give up and see the answer' }).click();
-    await page.getByRole('button', { name: label }).click();
+    const forward = page.getByRole('button', { name: label });
+    await (isMobile ? forward.tap() : forward.click());
   }
   await expect(textOf(page)).toHaveText('0 of 4 right');
+  // The score's own Next is now under the pointer, and doesn't take the second half of a double click.
+  // A real second tap would have to come within 300 ms.
+  await page.getByRole('button', { name: 'Next' }).evaluate(
+    (next, pointerType) => {
+      const { clientX, clientY } = Reflect.get(window, 'lastClick');
+      next.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 2, pointerType, clientX, clientY }));
+    },
+    isMobile ? 'touch' : 'mouse',
+  );
+  await playground.frames(10);
+  await expect(textOf(page)).toHaveText('0 of 4 right', { timeout: 1000 });
   await expect(page.locator('.marks').getByRole('button')).toHaveText([/disk/, /twice/, /latest/, /grow/]);
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(page.getByText(/You have 1 of \d+ ticks/)).toBeVisible();

@@ -68,7 +68,7 @@ export function MessageList({ envelopes, buttonsOf, textOf = messageDescription 
               {/* The group names the message. A screen reader would say a focused button's new description at once. */}
               <ButtonGroup className="message-list-buttons" label={t`From ${from} to ${to}: ${text}`}>
                 {buttonsOf(envelope).map(({ label, run }) => (
-                  <Button key={label} className="small" onClick={run}>
+                  <Button key={label} className="small" data-once onClick={run}>
                     {label}
                   </Button>
                 ))}

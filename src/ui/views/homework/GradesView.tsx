@@ -122,7 +122,14 @@ function Table({ grades, onRemove }: Props) {
 function RemoveButton({ about: name, onClick }: { readonly about: string; readonly onClick: () => void }) {
   const label = t`Remove ${name}`;
   return (
-    <button type="button" className="button bare small icon" aria-label={label} title={label} onClick={onClick}>
+    <button
+      type="button"
+      className="button bare small icon"
+      aria-label={label}
+      title={label}
+      data-once
+      onClick={onClick}
+    >
       <Trash2 aria-hidden />
     </button>
   );

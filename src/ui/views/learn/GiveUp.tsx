@@ -17,8 +17,7 @@ export function GiveUp({ isQuestion }: { readonly isQuestion: boolean }) {
     <p className="lesson-note">
       {note || (isQuestion && t`Your first answer counts.`)}{' '}
       {isHeldBack && (
-        // The second click of a double click was meant for what stood here before.
-        <button type="button" className="text-button" onClick={({ detail }) => void (detail < 2 && goOnOrGiveUp())}>
+        <button type="button" className="text-button" onClick={() => void goOnOrGiveUp()}>
           {first ? showLabel : giveUpLabel}
         </button>
       )}

@@ -1,6 +1,5 @@
 // The Learn page: shows a lesson one sentence at a time, beside the cluster.
 
-import type { MouseEvent } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { Inspector, ViewSlot } from '../../lazy/LazyViews.tsx';
 import { usePageAtStop } from '../../lessons/rewind.ts';
@@ -22,11 +21,8 @@ export default function Learn() {
   return (
     <main className="page-main learn">
       <div className="learn-grid">
-        <section
-          className="lesson"
-          aria-label={t`Lesson`}
-          onClickCapture={isInPuzzle ? undefined : countDoubleClickOnce}
-        >
+        {/* A second click on Continue would skip a text, or show an answer. */}
+        <section className="lesson" aria-label={t`Lesson`} data-once={!isInPuzzle || undefined}>
           <LessonHeader />
           {worldAtStop && <LessonPanel world={worldAtStop} />}
           {selection && (
@@ -39,10 +35,4 @@ export default function Learn() {
       </div>
     </main>
   );
-}
-
-/** The second click would skip a text, or show an answer. Taps and further clicks count, for a reader in a hurry. */
-function countDoubleClickOnce(click: MouseEvent): void {
-  const isTap = click.nativeEvent instanceof PointerEvent && click.nativeEvent.pointerType === 'touch';
-  if (click.detail === 2 && !isTap) click.stopPropagation();
 }

@@ -81,11 +81,12 @@ export default function Handle({ world, onLink, ...stage }: Props): ReactNode {
   return (
     <g ref={layer}>
       <g
+        key={action.id}
         className="stage-handle"
         aria-hidden
         transform={`translate(${round(x)} ${round(y)})`}
-        // The second half of a double click would undo the first.
-        onClick={({ detail }) => detail <= 1 && perform(action.command)}
+        data-once
+        onClick={() => perform(action.command)}
       >
         <rect width={round(width)} height={height} rx={height / 2}>
           <title>{action.fullLabel}</title>

@@ -8,6 +8,7 @@ import { moveShardOffer } from '../../../actions/groupActions.ts';
 import { inspectSelection } from '../../../actions/inspect.ts';
 import { announce } from '../../../announcer/announce.ts';
 import { session } from '../../../app/pageSession.ts';
+import { isStrayRepeat } from '../../../browser/doubleClick.ts';
 import type { Point } from '../../../figures/geometry.ts';
 import { catchUpWithGoal, handleGoalClick } from '../../../lessons/lessonControl.ts';
 import { showMenu } from '../../../menu/showMenu.ts';
@@ -177,6 +178,10 @@ export function useGestures(layout: StageLayout | null, network: NetworkState | 
         if (splits && !asks) void session.perform(partitionCommand(layout, inside));
         setGesture(asks ? { kind: 'ask', side: inside, points, at: place(event) } : IDLE);
       }
+    },
+    // The picture acts on the release, before the click.
+    onMouseDown({ nativeEvent }: MouseEvent<SVGSVGElement>) {
+      if (isStrayRepeat(nativeEvent)) cancel();
     },
     onPointerCancel: cancel,
     onPointerLeave() {
