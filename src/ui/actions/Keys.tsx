@@ -15,7 +15,7 @@ import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
-import { blankActionOf } from './blankScreen.ts';
+import { blankActionOf } from './blankKeys.ts';
 import { isCharacterKey } from './characterKeys.ts';
 import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
