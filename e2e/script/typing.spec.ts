@@ -1,5 +1,7 @@
-// What is typed reaches the editor, whichever menu or button was used before.
+// While the user works in an editor, letters go into its text. While they work in the run, letters are shortcuts.
 import type { Locator, Page } from '@playwright/test';
+import { byBreadth } from '../../scripts/suites.ts';
+import { rand } from '../../src/engine/base/rand.ts';
 import { momentAfter } from '../support/engine.ts';
 import { expect, test } from '../support/fixtures.ts';
 
@@ -8,124 +10,187 @@ const LINK = momentAfter('raft 1\nnodes 3\nawait leader\n', 'leader').link;
 const textOf = (page: Page) => page.locator('.cm-content');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name }).first();
+const lineNumber = (page: Page) => page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ });
 
-/** Types a comment of letters that are shortcuts too, and takes it back. */
-async function expectTyping(page: Page): Promise<void> {
+/** Types a comment of keys that are shortcuts too, and takes it back. */
+async function expectTyping(page: Page, typed = '#t?'): Promise<void> {
   await expect(page.getByRole('menu')).toHaveCount(0);
-  await page.keyboard.type('#wit');
-  await expect(textOf(page)).toContainText('#wit', { timeout: 5000 });
-  for (const _ of '#wit') await page.keyboard.press('Backspace');
+  await page.keyboard.type(typed);
+  await expect.soft(textOf(page)).toContainText(typed, { timeout: 3000 });
+  for (const _ of typed) await page.keyboard.press('Backspace');
 }
 
-/** Clicks the editor's lower left corner, which no menu covers. */
-async function clickText(page: Page): Promise<void> {
-  const box = (await textOf(page).boundingBox())!;
-  await page.mouse.click(box.x + 4, Math.min(box.y + box.height, page.viewportSize()!.height - 130) - 8);
+/** Presses the help's shortcut, and closes the help. */
+async function expectShortcut(page: Page): Promise<void> {
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog', { name: 'Help' })).toBeVisible();
+  await page.keyboard.press('Escape');
 }
 
-test('in Play, typing reaches the script after menus and line numbers', async ({ playground, page }) => {
+test('every way into the script leads the letters there, and every way out makes them shortcuts', async ({
+  playground,
+  page,
+}) => {
   await playground.open(LINK);
+  const more = button(page, 'Open, save and more');
+  const cdp = await page.context().newCDPSession(page);
 
-  await test.step('“Write or open a scenario”, and a click', async () => {
-    await playground.scenarioButton.click();
-    await item(page, /^Write or open/).click();
-    await expect(item(page, 'New script')).toBeFocused();
-    await clickText(page);
+  await test.step('the tab, and a line’s number', async () => {
+    await playground.show('Script');
+    await lineNumber(page).click();
     await expectTyping(page);
   });
 
-  for (const name of [/^Language/, 'Menu', /^View: /, 'Add a check'])
-    await test.step(`a click while ${name} is open`, async () => {
-      await button(page, name).click();
-      await expect(page.getByRole('menu')).toBeVisible();
-      await clickText(page);
-      await expectTyping(page);
-    });
-
-  await test.step('a line’s number, and the items of the editor’s menus', async () => {
-    await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ }).click();
-    await expect(page.locator('.cm-gutterElement.breakpoint')).toHaveText('3');
-    await expectTyping(page);
-    await button(page, 'Open, save and more').click();
-    await item(page, 'Copy the text').click();
-    await expectTyping(page);
-    await button(page, 'Add a check').click();
-    await expect(page.getByRole('menu')).toBeFocused();
-    await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ }).click();
-    await expectTyping(page);
-    await button(page, 'Add a check').click();
-    await item(page, /./).click();
-    await expect(textOf(page)).toContainText('expect');
-    await expectTyping(page);
-  });
-
-  await test.step('Escape and the keyboard return to the menu’s button', async () => {
-    const more = button(page, 'Open, save and more');
+  await test.step('two clicks on a menu’s button', async () => {
     await more.click();
-    await expect(page.getByRole('menu')).toBeVisible();
+    await expect(page.getByRole('menu')).toBeFocused();
+    await more.click();
+    await expectTyping(page);
+  });
+
+  await test.step('Undo in the top bar, after which Space is the text’s too', async () => {
+    await button(page, /^Undo/).click();
+    await expect.soft(textOf(page)).toBeFocused({ timeout: 3000 });
+    await expectTyping(page, ' #t');
+  });
+
+  await test.step('a file, and the notice that offers the draft', async () => {
+    const openFile = async (line: string) => {
+      await playground.scenarioButton.click();
+      await item(page, /^Write or open/).click();
+      const chooser = page.waitForEvent('filechooser');
+      await item(page, 'Open a file…').click();
+      await (await chooser).setFiles({ name: 'a.raft', mimeType: '', buffer: Buffer.from(`raft 1\n${line}\n`) });
+      await expect(textOf(page)).toContainText(line);
+    };
+    await openFile('nodes 4');
+    await expectTyping(page);
+    await openFile('nodes 2');
+    await button(page, 'Go back to my draft').click();
+    await expect(textOf(page)).toContainText('nodes 4');
+    await expectTyping(page);
+  });
+
+  await test.step('a menu keeps its keys, and Enter presses its button', async () => {
+    await more.click();
+    await expect(page.getByRole('menu')).toBeFocused();
+    await page.keyboard.press('c');
+    await expect(item(page, 'Copy the text')).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(more).toBeFocused();
     await page.keyboard.press('Enter');
     await item(page, 'Copy the text').press('Enter');
     await expect(more).toBeFocused();
+    await expectTyping(page);
+  });
+
+  await test.step('AltGr, a dead key and an input method find the text, but Ctrl doesn’t', async () => {
+    const [ALT, CTRL] = [1, 2];
+    for (const key of [
+      { key: '@', modifiers: CTRL | ALT },
+      { key: 'Dead' },
+      { key: 'Process', windowsVirtualKeyCode: 229 },
+      { key: 'c', modifiers: CTRL },
+    ]) {
+      await more.focus();
+      await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', ...key });
+      await expect(key.key === 'c' ? more : textOf(page)).toBeFocused();
+    }
+  });
+
+  await test.step('Escape and Tab lead out, and a hidden editor takes nothing', async () => {
+    await expectTyping(page);
+    await page.keyboard.press('Escape');
+    await expectShortcut(page);
+    await page.keyboard.press('Tab');
+    await expectTyping(page);
+    await page.locator('.script-tools button').first().focus();
+    await page.keyboard.press('Shift+Tab');
+    await expectShortcut(page);
+    await lineNumber(page).click();
+    await playground.command('Make the picture large');
+    await expectShortcut(page);
+  });
+
+  await test.step('“Continue draft”', async () => {
+    await playground.open('#v=1&p=split-vote&tab=scenario');
+    await button(page, 'Continue draft').click();
+    await expect(textOf(page)).toContainText('nodes 4');
+    await expectTyping(page);
   });
 });
 
-test('a click reaches Build’s editor while a menu is open, and a line’s number keeps the cursor', async ({
-  playground,
-  page,
-}) => {
-  await playground.openArea('build');
-  await button(page, 'Menu').click();
-  await expect(page.getByRole('menu')).toBeVisible();
-  await page
-    .locator('.cm-line')
-    .first()
-    .click({ position: { x: 4, y: 4 } });
+test('letters reach a lesson’s text and an exercise’s code as soon as they are open', async ({ playground, page }) => {
+  await playground.open(LINK);
+  await playground.menu('Write a lesson');
+  await expect(textOf(page)).toBeVisible();
   await expectTyping(page);
-  await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^1$/ }).click();
+  await page.locator('.write-preview .lesson-forward').click();
+  await expectShortcut(page);
+
+  await playground.area('Build');
+  await expect(page.locator('.task .cm-content')).toBeVisible();
+  await expectTyping(page);
+  await button(page, 'Hint').click();
   await expectTyping(page);
 });
 
-test('on a laptop, a pen keeps the cursor as the mouse does', async ({ playground, page }) => {
+/** The controls of the walk, by where they put the user's work. The top bar leaves it where it is. */
+const CONTROLS = {
+  editor: '.play-script button, .play-script .cm-gutters, #tab-scenario',
+  run: '.tool-row button, .view-row button, [aria-label="Playback controls"] button, [data-node]',
+  neutral: '.topbar-search, .topbar-end button',
+};
+
+/** Presses one of the controls in sight, and closes what it opens. Returns the control's name. */
+async function pressOne(page: Page, controls: Locator, draw: number): Promise<string> {
+  const shown = controls.filter({ visible: true });
+  const control = shown.nth(draw % (await shown.count()));
+  const { name, opens } = await control.evaluate((one) => ({
+    name: one.ariaLabel ?? one.textContent,
+    opens: one.matches('[aria-haspopup=menu], .topbar-search, .topbar-share') || /Add a bug/.test(one.textContent),
+  }));
+  await control.click({ force: true });
+  if (opens) {
+    const layer = page.locator('dialog[open], [role=dialog], [role=menu]').filter({ visible: true });
+    await expect(layer.and(page.locator(':focus-within')), name).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(layer).toHaveCount(0);
+  }
+  return name;
+}
+
+for (const seed of byBreadth({ sample: [1], full: [1, 2, 3, 4, 5, 6] }))
+  test(`after random presses, a letter reaches the text unless the run was used last (seed ${seed})`, async ({
+    playground,
+    page,
+  }) => {
+    await playground.open(LINK);
+    await playground.show('Script');
+    await expect(textOf(page)).toBeVisible();
+    // No shortcut has this letter, so the run's presses can be checked without changing the run.
+    const countTyped = async () => (await textOf(page).innerText()).split('Q').length - 1;
+    const path: string[] = [];
+    let isInEditor = true;
+    for (let i = 0; i < 20; i++) {
+      const place = (['editor', 'editor', 'neutral', 'run'] as const)[rand(seed, 'place', i) % 4]!;
+      path.push(await pressOne(page, page.locator(CONTROLS[place]), rand(seed, 'control', i)));
+      if (place !== 'neutral') isInEditor = place === 'editor';
+      const before = await countTyped();
+      await page.keyboard.press('Q');
+      expect(await countTyped(), path.join(' → ')).toBe(before + Number(isInEditor));
+      if (isInEditor) await page.keyboard.press('Backspace');
+    }
+    expect(playground.complaints).toEqual([]);
+  });
+
+test('a phone’s keyboard opens only when the text is tapped', { tag: '@phone-only' }, async ({ playground, page }) => {
   await playground.open(LINK);
   await playground.show('Script');
-  const cdp = await page.context().newCDPSession(page);
-  const pressWithPen = async (control: Locator) => {
-    await control.hover();
-    const { x, y, width, height } = (await control.boundingBox())!;
-    const press = { x: x + width / 2, y: y + height / 2, button: 'left', clickCount: 1, pointerType: 'pen' } as const;
-    await cdp.send('Input.dispatchMouseEvent', { type: 'mousePressed', ...press });
-    await cdp.send('Input.dispatchMouseEvent', { type: 'mouseReleased', ...press });
-  };
-  await clickText(page);
-  await pressWithPen(button(page, 'Next line'));
-  await expectTyping(page);
-
-  await playground.scenarioButton.click();
-  await item(page, /^Write or open/).click();
-  await pressWithPen(item(page, 'New script'));
-  await expect(textOf(page)).toContainText('await answered');
-  await expect(textOf(page)).toBeFocused();
-  await expectTyping(page);
-});
-
-test('a phone’s keyboard opens only if it was open', { tag: '@phone-only' }, async ({ playground, page }) => {
-  await playground.open(LINK);
-  await playground.show('Script');
-  const addCheck = async (count: number) => {
-    await button(page, 'Add a check').tap();
-    await page.getByRole('menuitem').nth(count).tap();
-    await expect(page.locator('.cm-line', { hasText: 'expect' })).toHaveCount(count);
-  };
-  await page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ }).tap();
-  await addCheck(1);
-  await expect(textOf(page)).not.toBeFocused();
   await page.locator('.cm-line', { hasText: 'await leader' }).tap();
-  await addCheck(2);
   await expect(textOf(page)).toBeFocused();
-
   await button(page, 'Next line').tap();
+  await lineNumber(page).tap();
   await button(page, 'Open, save and more').tap();
   await item(page, 'New script').tap();
   await expect(textOf(page)).toContainText('await answered');
@@ -133,9 +198,5 @@ test('a phone’s keyboard opens only if it was open', { tag: '@phone-only' }, a
   await expect(textOf(page)).not.toBeFocused();
 
   // A touch screen can have a real keyboard.
-  await button(page, 'Add a check').press('Tab');
-  await expect(button(page, 'Open, save and more')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await item(page, 'New script').press('Enter');
-  await expect(textOf(page)).toBeFocused();
+  await expectTyping(page);
 });

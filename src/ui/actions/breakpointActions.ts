@@ -2,7 +2,7 @@
 import type { NodeId } from '../../model/base/ids.ts';
 import { later, t } from '../../translations/translate.ts';
 import type { PageState } from '../store/store.ts';
-import { chooseTab, openDialog, setStepOpen } from '../store/view.ts';
+import { openDialog, revealTab, setStepOpen } from '../store/view.ts';
 import type { Action } from './action.ts';
 import { whyNotLoaded } from './timeActions.ts';
 
@@ -75,7 +75,7 @@ function lineAction(forward: boolean): Action {
       return whyNotLoaded(state) ?? (!state.recording && (forward || isShown) ? null : t`no script is shown`);
     },
     run(_session, { sideTab, isStepOpen }) {
-      chooseTab('scenario');
+      revealTab('scenario');
       // A step above the script stays open, so that the script's buttons don't move away under the pointer.
       if (sideTab === 'scenario' && isStepOpen) setStepOpen(true);
       void import('../script/pageScript.ts').then(({ liveScript }) => liveScript.stepLine(forward));

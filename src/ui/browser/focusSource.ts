@@ -47,13 +47,10 @@ export const focusSource = (): FocusSource => source;
 
 /**
  * Whether focusing a text now would open a keyboard on the screen: the last input was a finger's or a pen's, on a phone
- * or a tablet. A laptop with a touch screen has real keys, whose letters would otherwise be taken as shortcuts.
+ * or a tablet. A laptop with a touch screen has real keys.
  */
 export const mayOpenKeyboard = (): boolean =>
   latest === 'pointer' && latestPointerType !== 'mouse' && matchesMedia('(pointer: coarse)');
-
-/** Whether the user's last input was Escape. */
-export const isAfterEscape = (): boolean => latest === 'escape';
 
 /** Whether the user's last input was a key. */
 export const isUsingKeys = (): boolean => latest !== null && latest !== 'pointer';

@@ -33,7 +33,8 @@ function trailOf(element: Focusable): Trail {
     : [];
 }
 
-function isUsable(element: Element): boolean {
+/** Whether an element is shown, and neither disabled nor inert. */
+export function isUsable(element: Element): boolean {
   if (!element.isConnected || element.matches(':disabled, [inert], [inert] *')) return false;
   const { display, visibility } = getComputedStyle(element);
   return visibility === 'visible' && (display === 'contents' || element.getClientRects().length > 0);

@@ -9,12 +9,17 @@ import { selectShared } from '../store/shared.ts';
 import { type PageState, usePage } from '../store/store.ts';
 import { selectIsStoryCovered } from '../store/storyPlace.ts';
 import { sideTabs, type TabId } from '../store/tabs.ts';
-import { openTab } from '../store/view.ts';
+import { openTab, workInTab } from '../store/view.ts';
 import { Tabs } from '../widgets/Tabs.tsx';
 import { Pane, ProblemPanel, VIEWS } from './Panes.tsx';
 
 const selectHasSelection = ({ selection }: PageState): boolean => selection !== null;
 const selectSideTab = ({ sideTab }: PageState): TabId => sideTab;
+
+function pickTab(tab: TabId): void {
+  workInTab(tab);
+  openTab(tab);
+}
 
 export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   const hasSelection = usePage(selectHasSelection);
@@ -53,7 +58,7 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
           {hasProblem && <ProblemPanel />}
           {!hasProblem && isStepOpen && <Step isHidden={hasSelection} />}
           {!hasProblem && open && (
-            <Tabs name={t`The side column`} tabs={tabs} open={open.id} isCovered={isStoryCovered} onOpen={openTab}>
+            <Tabs name={t`The side column`} tabs={tabs} open={open.id} isCovered={isStoryCovered} onOpen={pickTab}>
               <div className="panel" data-side-view={inEnglish(() => t(open.label))}>
                 <ViewSlot name={t`The view "${t(open.label)}"`} view={VIEWS[open.id]} />
               </div>

@@ -2,6 +2,7 @@
 
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
+import { workIn } from '../browser/workplace.ts';
 import type { AreaId } from './areas.ts';
 import { selectHasProblem } from './problem.ts';
 import { savePresentedArea } from './saved/storage.ts';
@@ -101,11 +102,19 @@ export function openTab(tab: TabId): void {
   }));
 }
 
-/** Opens a tab that the user has asked for by name. A phone then shows it, even if the run began with it. */
-export function chooseTab(tab: TabId): void {
+/** Opens a tab. A phone then shows it, even if the run began with it. */
+export function revealTab(tab: TabId): void {
   pageStore.setState({ wantsDetails: true });
   openTab(tab);
 }
+
+/** Reveals a tab that the user has asked for by name. */
+export function chooseTab(tab: TabId): void {
+  workInTab(tab);
+  revealTab(tab);
+}
+
+export const workInTab = (tab: TabId): void => workIn(tab === 'scenario' ? 'script' : 'run');
 
 function screenWithTab(state: PageState, tab: TabId): Screen {
   const isSheetOpen = selectIsSheetOpen(state);
@@ -140,6 +149,7 @@ export function enlargePanel(panel: PanelId | null): void {
 
 /** Opens a text in the editor, as another scenario. It runs if it has no errors. */
 export function editDraft(draft: string): void {
+  workIn('script');
   pageStore.setState((state) => ({
     draft,
     texts: nextHistory(state.texts, { versions: [{ text: draft }], typed: draft }),

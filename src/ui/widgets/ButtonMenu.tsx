@@ -1,9 +1,8 @@
 // The menu that a button opens below itself, for use in Ariakit's `MenuProvider`.
 
-import { Menu, type MenuProps, useMenuContext, useStoreState } from '@ariakit/react';
-import { useContext, useEffect } from 'react';
-import { isAfterEscape, isUsingKeys } from '../browser/focusSource.ts';
-import { InterruptedTypingContext } from './interruptedTyping.ts';
+import { Menu, type MenuProps, useMenuContext } from '@ariakit/react';
+import { useEffect } from 'react';
+import { isUsingKeys } from '../browser/focusSource.ts';
 
 export function ButtonMenu({ className, ...props }: MenuProps) {
   const menu = useMenuContext();
@@ -19,11 +18,8 @@ export function ButtonMenu({ className, ...props }: MenuProps) {
     menu?.hide();
     return false;
   };
-  const typing = useContext(InterruptedTypingContext);
-  const isOpen = useStoreState(menu, 'open');
-  useEffect(() => (isOpen ? undefined : typing?.forget()), [isOpen, typing]);
   /** Ariakit doesn't see that an editor has the focus, because that is inside a shadow root. */
-  const returnsToButton = (): boolean => !document.activeElement?.shadowRoot && (isAfterEscape() || !typing?.resume());
+  const returnsToButton = (): boolean => !document.activeElement?.shadowRoot;
   return (
     <Menu
       className={`menu ${className}`}

@@ -12,6 +12,7 @@ import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
+import { workIn } from '../../browser/workplace.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
@@ -64,7 +65,7 @@ function Exercises() {
     if (uncheckedCode !== '') checkPassedRules();
   }, [uncheckedCode]);
   return (
-    <nav className="exercises" aria-label={t`Exercises`}>
+    <nav className="exercises" aria-label={t`Exercises`} data-workplace="exercise">
       <h2>{t`Write your own Raft`}</h2>
       <p className="faint">
         {unchecked.length > lost
@@ -125,6 +126,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
   const { rule, text, parameters } = exercise;
   const title = t(OWN_RULE_TITLES[rule]);
   usePageTitle(title);
+  useEffect(() => workIn('exercise'), []);
   const code = useExerciseWork((work) => work.code)[rule] ?? '';
   const tested = useExerciseWork((work) => work.verdict);
   const hasTick = useExerciseWork((work) => isFinished(work, rule));
@@ -140,7 +142,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
     [verdict],
   );
   return (
-    <section className="task" aria-label={t`Exercise`}>
+    <section className="task" aria-label={t`Exercise`} data-workplace="exercise">
       <h2>{title}</h2>
       <p className="task-text">{t(text)}</p>
       <dl className="task-gets">

@@ -12,7 +12,6 @@ import { lineBreakpoint, lineOfBreakpoint, toggleBreakpoint } from '../../action
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { announce } from '../../announcer/announce.ts';
 import { offerReplacedDraft } from '../../app/work/replacedDraft.ts';
-import { mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
 import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
@@ -81,10 +80,7 @@ export default function PlayScript(): ReactNode {
   useEffect(() => {
     if (!wantsFocus) return;
     cursorFollows.current = false;
-    const last = lastScriptLine(text);
-    // A phone's keyboard opens only when the text is tapped.
-    if (mayOpenKeyboard()) field.current?.moveCursor(last);
-    else field.current?.select({ line: last, column: Infinity, length: 0 });
+    field.current?.select({ line: lastScriptLine(text), column: Infinity, length: 0 });
     pageStore.setState({ sought: null });
   }, [wantsFocus, text]);
 
@@ -123,8 +119,8 @@ export default function PlayScript(): ReactNode {
   const hasDetailsAbove = usePage(selectHasDetailsAbove);
   const cannotStep = check !== null && check.kind !== 'ran';
   return (
-    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'}>
-      <OtherDraft onDone={() => nextButton.current?.focus()} />
+    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-workplace="script">
+      <OtherDraft />
       <ScriptEditor
         field={field}
         label={t`Scenario text`}
@@ -246,18 +242,13 @@ function toggleLineBreakpoint(shown: number): void {
 }
 
 /** Offers the saved draft beside another run. */
-function OtherDraft({ onDone }: { readonly onDone: () => void }): ReactNode {
+function OtherDraft(): ReactNode {
   const draft = usePage(selectOtherDraft);
   if (draft === null) return null;
-  const choose = (text: string | null): void => {
-    onDone();
-    if (text === null) discardScenarioDraft();
-    else editDraft(text);
-  };
   return (
     <div className="script-strip">
-      <Button className="small" onClick={() => choose(draft)}>{t`Continue draft`}</Button>
-      <Button className="small bare" onClick={() => choose(null)}>{t`Discard draft`}</Button>
+      <Button className="small" onClick={() => editDraft(draft)}>{t`Continue draft`}</Button>
+      <Button className="small bare" onClick={() => discardScenarioDraft()}>{t`Discard draft`}</Button>
     </div>
   );
 }

@@ -52,7 +52,7 @@ export default function LessonEditor() {
   useEffect(() => draftVerdict.setState(verdict, true), [verdict]);
   const isReady = verdict.kind === 'accepted';
   return (
-    <div className="write" data-side={side}>
+    <div className="write" data-side={side} data-workplace="lesson">
       <section className="write-head" aria-label={t`Lesson editor`}>
         <Button
           className="bare icon"
@@ -98,7 +98,7 @@ export default function LessonEditor() {
           tools={<LessonToolbar text={text} field={field} onAdded={setLine} />}
         />
       </section>
-      <div className="write-preview">
+      <div className="write-preview" data-workplace="run">
         {hasScript ? (
           <ViewSlot name={t`The preview`} view={Learn} />
         ) : (

@@ -1,7 +1,7 @@
 // A button that copies a lesson's link for students, or for the lecture.
 
 import { Check, Link2 } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { asLectureLink } from '../../../links/lectureLink.ts';
 import { encodeLink } from '../../../links/link.ts';
 import { firstStopLink, studentLink } from '../../../links/studentLink.ts';
@@ -24,6 +24,13 @@ export function LessonLink({ kind, text, isReady }: Props): ReactNode {
   const label = kind === 'students' ? t`Copy link for students` : t`Copy link for the lecture`;
   /** The lesson text whose link was copied. The link contains the text, so an edit needs a new link. */
   const [copied, setCopied] = useState<string | null>(null);
+  // "Link copied" stays until the next press. The focus may return to the text before that.
+  useEffect(() => {
+    const presses = new AbortController();
+    for (const type of ['pointerdown', 'keydown'])
+      addEventListener(type, () => setCopied(null), { capture: true, signal: presses.signal });
+    return () => presses.abort();
+  }, []);
   const copy = async () => {
     const parsed = parse(text);
     if (!parsed.ok) return;
@@ -32,12 +39,7 @@ export function LessonLink({ kind, text, isReady }: Props): ReactNode {
     else openDialog('share'); // The share dialog shows the link for copying by hand.
   };
   return (
-    <Button
-      className={kind === 'students' ? 'solid' : 'write-lecture'}
-      onBlur={() => setCopied(null)}
-      disabled={!isReady}
-      onClick={() => void copy()}
-    >
+    <Button className={kind === 'students' ? 'solid' : 'write-lecture'} disabled={!isReady} onClick={() => void copy()}>
       {copied === text ? <Check aria-hidden /> : <Link2 aria-hidden />}
       <CopyLabel label={label} copiedLabel={t`Link copied`} isCopied={copied === text} />
     </Button>

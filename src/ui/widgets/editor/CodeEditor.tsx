@@ -13,6 +13,7 @@ import { sharedEnds } from '../../script/textChanges.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { outerHistory, ownHistory } from './editorHistory.ts';
 import { editorKeys } from './editorKeys.ts';
+import { editorLetters } from './editorLetters.ts';
 import { editorTheme } from './editorTheme.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import { typingOf } from './typingOf.ts';
@@ -27,10 +28,7 @@ export interface TextPosition {
 
 /** The methods that the editor exposes through its ref. */
 export interface CodeEditorHandle {
-  focus(): void;
-  /** Whether the cursor is in the text. A click on a line's number can focus the editor without that. */
-  hasCursor(): boolean;
-  /** Selects a range and scrolls it into view. */
+  /** Selects a range and scrolls it into view. It takes the focus, unless that would open a phone's keyboard. */
   select(place: TextPosition): void;
   /** Puts the cursor at the end of a line, without taking the focus. */
   moveCursor(line: number): void;
@@ -142,9 +140,10 @@ export default function CodeEditor(props: Props) {
         keymap.of([{ key: 'Mod-Enter', run }, ...completionKeymap, ...defaultKeymap]),
         latest.current.onHistory ? outerHistory(moveInHistory) : ownHistory(),
         EditorView.scrollMargins.of(() => (language === 'scenario' ? { bottom: NOTE_PX } : null)),
-        lineNumbers({ domEventHandlers: { mousedown: keepCursor } }),
+        lineNumbers(),
         bracketMatching(),
         editorKeys,
+        editorLetters,
         autocompletion({ icons: false }),
         EditorView.lineWrapping,
         typingOver,
@@ -242,13 +241,11 @@ export default function CodeEditor(props: Props) {
   useImperativeHandle(
     ref,
     () => ({
-      focus: () => view.current?.focus(),
-      hasCursor: () => view.current?.hasFocus ?? false,
       select: (place) => {
         const editor = view.current;
         if (!editor) return;
         const { from, to } = rangeOf(editor.state.doc, place);
-        editor.focus();
+        if (!mayOpenKeyboard()) editor.focus();
         editor.dispatch({
           selection: { anchor: from, head: to },
           scrollIntoView: true,
@@ -268,15 +265,6 @@ export default function CodeEditor(props: Props) {
   );
 
   return <div ref={host} className={`code-editor${isWrong ? ' wrong' : ''}`} style={{ '--min-lines': minLines }} />;
-}
-
-/**
- * A press on a line's number would take the focus from the text, and the next letters would be the page's shortcuts.
- * A click that closes a menu goes to the text too, but a tap doesn't, because that would open a phone's keyboard.
- */
-function keepCursor(editor: EditorView): boolean {
-  if (document.activeElement?.closest('[role=menu]') && !mayOpenKeyboard()) editor.focus();
-  return editor.hasFocus;
 }
 
 /** What CodeMirror says to screen readers. Its other phrases belong to parts that we don't use. */

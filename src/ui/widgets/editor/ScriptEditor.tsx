@@ -9,10 +9,8 @@ import type { ScriptCheck } from '../../script/checker.ts';
 import { lineMarks, lineNotes, type Review, TONE_SIGNS, verdictOf } from '../../script/marks.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { Button } from '../Button.tsx';
-import { InterruptedTypingContext } from '../interruptedTyping.ts';
 import CodeEditor, { type CodeEditorHandle, type HistoryText } from './CodeEditor.tsx';
 import { lineResults, setMarks, setNotes } from './lineResults.ts';
-import { useKeptCursor } from './useKeptCursor.ts';
 import { useScriptAnnouncements } from './useScriptAnnouncements.ts';
 import './scriptEditor.css';
 
@@ -77,7 +75,6 @@ export function ScriptEditor(props: Props): ReactNode {
   };
   const words = `${TONE_SIGNS[tone]} ${verdict.text}`.trim();
   const [returns, setReturns] = useState(0);
-  const keptCursor = useKeptCursor(field);
   const root = useScriptAnnouncements({ check, verdict, visit, isVisitChosen, returns, notes: notes ?? [] });
   return (
     <div
@@ -85,10 +82,9 @@ export function ScriptEditor(props: Props): ReactNode {
       ref={root}
       data-at-line={visit?.line || undefined}
       data-chosen={isVisitChosen || undefined}
-      onMouseDownCapture={keptCursor.onMouseDown}
     >
       <div className="script-tools">
-        <InterruptedTypingContext value={keptCursor}>{props.tools}</InterruptedTypingContext>
+        {props.tools}
         <Button
           className="bare small icon script-help"
           aria-label={t`What you can write`}
@@ -127,15 +123,7 @@ export function ScriptEditor(props: Props): ReactNode {
             <span>{words}</span>
           )}
         </div>
-        {check?.kind === 'code' && (
-          <Button
-            className="small"
-            onClick={() => {
-              field.current?.focus();
-              onRun();
-            }}
-          >{t`Run this code`}</Button>
-        )}
+        {check?.kind === 'code' && <Button className="small" onClick={onRun}>{t`Run this code`}</Button>}
         {props.children}
       </div>
     </div>

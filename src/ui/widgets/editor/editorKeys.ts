@@ -1,4 +1,4 @@
-// Tab and Escape in the code editor. Tab stays in the text, because outside it the next letters would be the page's shortcuts.
+// Tab and Escape in the code editor.
 import { acceptCompletion, closeCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { type Extension, Prec } from '@codemirror/state';
