@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
 import { momentAfter } from '../support/engine.ts';
-import { expect, test } from '../support/fixtures.ts';
+import { expect, type Playground, test } from '../support/fixtures.ts';
 
 const LINK = momentAfter('raft 1\nnodes 3\nawait leader\n', 'leader').link;
 
@@ -12,8 +12,8 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name }).first();
 const lineNumber = (page: Page) => page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ });
 
-/** Types a comment of keys that are shortcuts too, and takes it back. */
-async function expectTyping(page: Page, typed = '#t?'): Promise<void> {
+/** Types a comment of letters that are shortcuts too, and takes it back. */
+async function expectTyping(page: Page, typed = '#th'): Promise<void> {
   await expect(page.getByRole('menu')).toHaveCount(0);
   await page.keyboard.type(typed);
   await expect.soft(textOf(page)).toContainText(typed, { timeout: 3000 });
@@ -42,6 +42,7 @@ test('every way into the script leads the letters there, and every way out makes
   });
 
   await test.step('two clicks on a menu’s button', async () => {
+    await textOf(page).press('End');
     await more.click();
     await expect(page.getByRole('menu')).toBeFocused();
     await more.click();
@@ -49,6 +50,7 @@ test('every way into the script leads the letters there, and every way out makes
   });
 
   await test.step('Undo in the top bar, after which Space is the text’s too', async () => {
+    await textOf(page).pressSequentially(' ');
     await button(page, /^Undo/).click();
     await expect.soft(textOf(page)).toBeFocused({ timeout: 3000 });
     await expectTyping(page, ' #t');
@@ -67,6 +69,13 @@ test('every way into the script leads the letters there, and every way out makes
     await expectTyping(page);
     await openFile('nodes 2');
     await button(page, 'Go back to my draft').click();
+    await expect(textOf(page)).toContainText('nodes 4');
+    await expectTyping(page);
+  });
+
+  await test.step('“Continue draft”', async () => {
+    await playground.open('#v=1&p=split-vote&tab=scenario');
+    await button(page, 'Continue draft').click();
     await expect(textOf(page)).toContainText('nodes 4');
     await expectTyping(page);
   });
@@ -111,13 +120,6 @@ test('every way into the script leads the letters there, and every way out makes
     await playground.command('Make the picture large');
     await expectShortcut(page);
   });
-
-  await test.step('“Continue draft”', async () => {
-    await playground.open('#v=1&p=split-vote&tab=scenario');
-    await button(page, 'Continue draft').click();
-    await expect(textOf(page)).toContainText('nodes 4');
-    await expectTyping(page);
-  });
 });
 
 test('letters reach a lesson’s text and an exercise’s code as soon as they are open', async ({ playground, page }) => {
@@ -135,12 +137,27 @@ test('letters reach a lesson’s text and an exercise’s code as soon as they a
   await expectTyping(page);
 });
 
-/** The controls of the walk, by where they put the user's work. The top bar leaves it where it is. */
-const CONTROLS = {
-  editor: '.play-script button, .play-script .cm-gutters, #tab-scenario',
-  run: '.tool-row button, .view-row button, [aria-label="Playback controls"] button, [data-node]',
-  neutral: '.topbar-search, .topbar-end button',
+/** The controls of each walk, by where they put the user's work. */
+const WALKS = {
+  script: {
+    open: (playground: Playground) => playground.show('Script'),
+    editor: '.play-script button, .cm-gutters, #tab-scenario',
+    run: '.tool-row button, .view-row button, [aria-label="Playback controls"] button, [data-node]',
+  },
+  lesson: {
+    open: (playground: Playground) => playground.menu('Write a lesson'),
+    editor: '.write-text button:not([aria-label$=" a file"]), .cm-gutters',
+    run: '.lesson-dots button',
+  },
+  exercise: {
+    open: (playground: Playground) => playground.area('Build'),
+    editor: '.exercises li button, .task-buttons button, .cm-gutters',
+    run: '.build-note',
+  },
 };
+
+/** These leave the work where it is. */
+const TOP_BAR = '.topbar-search, .topbar-end button';
 
 /** Presses one of the controls in sight, and closes what it opens. Returns the control's name. */
 async function pressOne(page: Page, controls: Locator, draw: number): Promise<string> {
@@ -160,22 +177,25 @@ async function pressOne(page: Page, controls: Locator, draw: number): Promise<st
   return name;
 }
 
-for (const seed of byBreadth({ sample: [1], full: [1, 2, 3, 4, 5, 6] }))
-  test(`after random presses, a letter reaches the text unless the run was used last (seed ${seed})`, async ({
+const ALL_WALKS = (['script', 'lesson', 'exercise'] as const).flatMap((name) => [1, 2].map((seed) => ({ name, seed })));
+
+for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: ALL_WALKS }))
+  test(`after random presses, a letter reaches the ${name} unless the run was used last (seed ${seed})`, async ({
     playground,
     page,
   }) => {
+    const { open, editor, run } = WALKS[name];
     await playground.open(LINK);
-    await playground.show('Script');
+    await open(playground);
     await expect(textOf(page)).toBeVisible();
     // No shortcut has this letter, so the run's presses can be checked without changing the run.
     const countTyped = async () => (await textOf(page).innerText()).split('Q').length - 1;
     const path: string[] = [];
     let isInEditor = true;
     for (let i = 0; i < 20; i++) {
-      const place = (['editor', 'editor', 'neutral', 'run'] as const)[rand(seed, 'place', i) % 4]!;
-      path.push(await pressOne(page, page.locator(CONTROLS[place]), rand(seed, 'control', i)));
-      if (place !== 'neutral') isInEditor = place === 'editor';
+      const controls = [editor, editor, TOP_BAR, run][rand(seed, 'place', i) % 4]!;
+      path.push(await pressOne(page, page.locator(controls), rand(seed, 'control', i)));
+      if (controls !== TOP_BAR) isInEditor = controls === editor;
       const before = await countTyped();
       await page.keyboard.press('Q');
       expect(await countTyped(), path.join(' → ')).toBe(before + Number(isInEditor));

@@ -84,6 +84,14 @@ function leaveOnEscape(press: KeyboardEvent): void {
   if (![...editors].some((one) => one.hasFocus)) moveTo('run');
 }
 
+function enter(_: Event, editor: EditorView): void {
+  const place = placeOfEditor(editor);
+  if (place === null) return;
+  workIn(place);
+  entered.add(editor);
+  isTyping = true;
+}
+
 // These outlast an editor, because the user can turn to the run while it's closed.
 addEventListener('pointerdown', ({ target }) => moveTo(placeOf(target)), true);
 addEventListener('click', onClick, true);
@@ -97,15 +105,5 @@ export const editorLetters = ViewPlugin.define(
     editors.add(editor);
     return { destroy: () => editors.delete(editor) };
   },
-  {
-    eventObservers: {
-      focus(_, editor) {
-        const place = placeOfEditor(editor);
-        if (place === null) return;
-        workIn(place);
-        entered.add(editor);
-        isTyping = true;
-      },
-    },
-  },
+  { eventObservers: { focus: enter, input: enter } },
 );
