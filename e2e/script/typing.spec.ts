@@ -147,17 +147,17 @@ const WALKS = {
   lesson: {
     open: (playground: Playground) => playground.menu('Write a lesson'),
     editor: '.write-text button:not([aria-label$=" a file"]), .cm-gutters',
-    run: '.lesson-dots button',
+    run: '.write-preview',
   },
   exercise: {
     open: (playground: Playground) => playground.area('Build'),
     editor: '.exercises li button, .task-buttons button, .cm-gutters',
-    run: '.build-note',
+    run: '.build-cluster',
   },
 };
 
 /** These leave the work where it is. */
-const TOP_BAR = '.topbar-search, .topbar-end button';
+const TOP_BAR = '.topbar-search, .topbar-end button:not([aria-disabled=true])';
 
 /** Presses one of the controls in sight, and closes what it opens. Returns the control's name. */
 async function pressOne(page: Page, controls: Locator, draw: number): Promise<string> {
@@ -167,7 +167,7 @@ async function pressOne(page: Page, controls: Locator, draw: number): Promise<st
     name: one.ariaLabel ?? one.textContent,
     opens: one.matches('[aria-haspopup=menu], .topbar-search, .topbar-share') || /Add a bug/.test(one.textContent),
   }));
-  await control.click({ force: true });
+  await control.click({ force: true, position: { x: 8, y: 8 } });
   if (opens) {
     const layer = page.locator('dialog[open], [role=dialog], [role=menu]').filter({ visible: true });
     await expect(layer.and(page.locator(':focus-within')), name).toBeVisible();
@@ -189,7 +189,7 @@ for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: AL
     await open(playground);
     await expect(textOf(page)).toBeVisible();
     // No shortcut has this letter, so the run's presses can be checked without changing the run.
-    const countTyped = async () => (await textOf(page).innerText()).split('Q').length - 1;
+    const countTyped = async () => (await page.locator('.cm-line').allInnerTexts()).join().split('Q').length - 1;
     const path: string[] = [];
     let isInEditor = true;
     for (let i = 0; i < 20; i++) {
