@@ -131,7 +131,7 @@ test('faults of workers are taken back, or outlasted by the job', async ({ playg
 
     await playground.show('Script');
     await playground.hasByHand('crash w1', 'pause w2', 'clock w3 50%');
-    for (let i = 0; i < 3; i++) await page.keyboard.press('u');
+    for (let i = 0; i < 3; i++) await page.keyboard.press('ControlOrMeta+z');
     await playground.hasByHand();
     await playground.atStep(WORKING.step);
     await expect.poll(playground.drawn).toEqual(before);

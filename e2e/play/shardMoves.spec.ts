@@ -55,7 +55,7 @@ test('a group joins under load by mouse: shards fly to it and arrive; the join i
 
   await playground.show('Script');
   await playground.hasByHand('call c3 join 102');
-  await page.keyboard.press('u');
+  await page.keyboard.press('ControlOrMeta+z');
   await playground.hasByHand();
   await expect(land(playground, 102)).toHaveAccessibleName(/^group 102, .*0 shards$/);
 });
@@ -121,8 +121,8 @@ test('the menu of a group lets it join, crash and restart', async ({ playground,
     await expect(playground.node('n4')).toHaveAccessibleName(/follower/);
     await playground.show('Script');
     await playground.hasByHand('crash group 101', 'restart down of 101');
-    await page.keyboard.press('u');
-    await page.keyboard.press('u');
+    await page.keyboard.press('ControlOrMeta+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await playground.hasByHand();
     await expect.poll(playground.drawn).toEqual(before);
   });
