@@ -288,7 +288,7 @@ export function playgroundOn(page: Page): Playground {
       await page.getByRole('button', { name: 'Share this moment' }).click();
       const dialog = page.getByRole('dialog', { name: 'Share this moment' });
       const link = await offeredLink(page);
-      const text = await dialog.getByLabel(/^You can also run it/).inputValue();
+      const text = await dialog.getByLabel(/^(You can also run it|For the author)/).inputValue();
       const parts = await dialog.locator('dd').allTextContents();
       await page.keyboard.press('Escape');
       await expect(dialog).toBeHidden();

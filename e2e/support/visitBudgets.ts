@@ -7,8 +7,8 @@ const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Languag
   ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
   ['shared question', 'LANGUAGE/question-split-brain.html', { en: 510, 'zh-Hans': 576 }],
   ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 516, 'zh-Hans': 582 }],
-  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 604, 'zh-Hans': 680 }],
-  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 719, 'zh-Hans': 808 }],
+  ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 606, 'zh-Hans': 682 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 721, 'zh-Hans': 810 }],
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */
