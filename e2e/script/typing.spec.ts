@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
 import { momentAfter } from '../support/engine.ts';
-import { expect, type Playground, test } from '../support/fixtures.ts';
+import { delayRequest, expect, type Playground, test } from '../support/fixtures.ts';
 
 const LINK = momentAfter('raft 1\nnodes 3\nawait leader\n', 'leader').link;
 
@@ -31,6 +31,7 @@ test('every way into the script leads the letters there, and every way out makes
   playground,
   page,
 }) => {
+  const bringSearch = await delayRequest(page, '**/Palette-*.js');
   await playground.open(LINK);
   const more = button(page, 'Open, save and more');
   const cdp = await page.context().newCDPSession(page);
@@ -91,6 +92,13 @@ test('every way into the script leads the letters there, and every way out makes
     await item(page, 'Copy the text').press('Enter');
     await expect(more).toBeFocused();
     await expectTyping(page);
+  });
+
+  await test.step('Escape closes a dialog that is still loading, and doesn’t leave the editor', async () => {
+    await page.getByRole('button', { name: /^Ask or search/ }).click();
+    await page.keyboard.press('Escape');
+    await expectTyping(page);
+    bringSearch();
   });
 
   await test.step('AltGr, a dead key and an input method find the text, but Ctrl doesn’t', async () => {

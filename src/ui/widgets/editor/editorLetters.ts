@@ -19,6 +19,8 @@ const editors = new Set<EditorView>();
 const entered = new WeakSet<EditorView>();
 /** The text has the cursor, or has lost it only to clicks that left the work in the editor. */
 let isTyping = false;
+/** A dialog was open, or still loading, when the last key was pressed. */
+let hadDialog = false;
 
 function placeOf(target: EventTarget | null): Workplace | null {
   if (!(target instanceof Element) || !target.closest('.page') || target.closest(NEUTRAL)) return null;
@@ -51,6 +53,7 @@ function isWriting(press: KeyboardEvent): boolean {
 
 /** Only the focus moves. The browser then types the key, so that dead keys and input methods work as in any field. */
 function takeLetter(press: KeyboardEvent): void {
+  hadDialog = pageStore.getState().dialog !== null;
   const editor = isWriting(press) && waitingEditor();
   if (!editor) return;
   press.stopPropagation();
@@ -80,7 +83,7 @@ function onFocus({ target }: FocusEvent): void {
 
 /** Escape leaves the editor, unless it has closed the suggestions, a menu or a dialog. */
 function leaveOnEscape(press: KeyboardEvent): void {
-  if (press.key !== 'Escape' || (press.target instanceof Element && press.target.closest(LAYERS))) return;
+  if (press.key !== 'Escape' || hadDialog || (press.target instanceof Element && press.target.closest(LAYERS))) return;
   if (![...editors].some((one) => one.hasFocus)) moveTo('run');
 }
 
