@@ -16,6 +16,8 @@ const textOf = (bug: string) => PUZZLES_CHAPTER.lessons.find(({ id }) => id === 
 
 async function solve(page: Page, text: string, how: 'click' | 'tap' = 'click') {
   for (const [i, move] of solutionButtons(page, text).entries()) {
+    // The browser would take a quicker tap for the second of a double tap, which presses no button that has just moved.
+    if (how === 'tap') await page.waitForTimeout(400);
     await move[how]();
     await expect(moves(page)).toHaveCount(i + 1);
   }
