@@ -17,7 +17,7 @@ const COMMAND = {
     FOLDER: 'the first recording in it that fails, or else its first recording, or else all its logs',
     LINK: 'a link to a run, in quotes: a whole address, or the part from #',
   },
-  options: { port: portOption(), open: flag(null), 'no-open': flag('only print the address') },
+  options: { port: portOption(), 'no-open': flag('only print the address') },
   notes: ["Exit status: 2 if the command, the file or the link can't be read, or no port can be used."],
 };
 

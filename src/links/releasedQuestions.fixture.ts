@@ -43,17 +43,3 @@ write-to-follower wrong-group
 `
   .trim()
   .split(/\s+/);
-
-/** Those that no release has had a run for. The shell must run the links of all others. */
-export const RELEASED_WITHOUT_RUN: readonly string[] = `
-applied-out-of-range apply-error apply-out-of-order change-members-offline cluster-backups cluster-id-mismatch
-common-mistakes corrupt-disk crash-during-snapshot cross-shard-transactions debug-my-lab deterministic-commands
-disk-space election-test-fails embed-a-run etcd-quota etcd-timeouts exam-logs failed-to-reach-agreement
-figure-8-unreliable-fails flaky-lab-test flexible-quorums grade-homework implement-raft incremental-snapshots
-kv-lab-too-slow lab-deadlock lab-snapshot-errors large-entries learn-raft mapreduce-lab-fails more-servers
-old-leader-new-term present-raft proof raft-and-paxos raft-and-zab raft-name required-parts reuse-server-id
-session-expiry set-homework side-effects snapshot-as-large-as-log snapshot-in-background term-overflow test-my-raft
-throughput too-many-rpcs trigger-a-snapshot try-a-what-if who-uses-raft write-a-lesson
-`
-  .trim()
-  .split(/\s+/);

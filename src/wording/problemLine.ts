@@ -1,4 +1,4 @@
-// Error texts for transcripts and JSON reports. Programs read them, so they stay English and keep their released wording.
+// Error texts for transcripts and JSON reports. They are English in every language.
 
 import type { MissingInput } from '../model/jobs/mapreduce.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';

@@ -152,7 +152,6 @@ describe('what is told', () => {
     expect(leader).toMatchObject({
       group: 1,
       health: 'up',
-      up: true,
       commitIndex: 2,
       lastApplied: 2,
       logLength: 2,
@@ -171,7 +170,7 @@ describe('what is told', () => {
     expect(report).toMatchObject({
       ok: false,
       now: 100,
-      servers: { n1: { up: true }, n3: { up: false, health: 'down' } },
+      servers: { n1: { health: 'up' }, n3: { health: 'down' } },
     });
     expect(Object.keys(report.violations[0] ?? {})).toEqual(['invariant', 'step', 'at', 'detail']);
   });

@@ -7,11 +7,9 @@ import { stateFingerprint } from '../../engine/base/stateFingerprint.ts';
 import { findClip } from '../../engine/trials/findClip.ts';
 import { scenarioOfLink } from '../../links/link.ts';
 import { formatServerStates, PINNED_MOMENTS, PINNED_STOPS } from '../../links/pinnedMoments.fixture.ts';
-import { RELEASED_QUESTIONS, RELEASED_WITHOUT_RUN } from '../../links/releasedQuestions.fixture.ts';
 import { clipResult } from '../../model/scenario/clip.ts';
 import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
 import { readPageContent } from '../page/readPageContent.ts';
-import { FORMER_RUNS } from './formerRuns.ts';
 import { readLinkArgument, readRunLink, runToLinkedMoment } from './openLink.ts';
 import { setUserRulesEnabled } from './userCode.ts';
 
@@ -80,7 +78,7 @@ describe('a link in the shell', () => {
 describe('a question’s link in the shell', () => {
   async function expectMoments(questions: typeof QUESTIONS) {
     for (const { id, clip } of questions) {
-      if (!clip || id in FORMER_RUNS) continue;
+      if (!clip) continue;
       const scenario = scenarioOfClip(clip, BUG_TEXTS);
       const result = clipResult(findClip(scenario, clip, await loadJobBook(scenario.setup)));
       const { world, warning } = await open(`#v=1&q=${id}`);
@@ -91,14 +89,6 @@ describe('a question’s link in the shell', () => {
 
   it('runs to the moment of the answer', () => expectMoments(QUESTIONS.slice(0, 5)));
   it('does so for every question', LONG, () => expectMoments(QUESTIONS.slice(5)));
-
-  it('still runs if a release had a run for it', async () => {
-    const hadRun = RELEASED_QUESTIONS.filter((id) => !RELEASED_WITHOUT_RUN.includes(id));
-    const lost = QUESTIONS.filter(({ id, clip }) => !clip && hadRun.includes(id)).map(({ id }) => id);
-    expect(Object.keys(FORMER_RUNS)).toEqual(expect.arrayContaining(lost));
-    for (const [id, { scenario }] of Object.entries(FORMER_RUNS))
-      expect(await readRunLink(`#v=1&q=${id}`), id).toMatchObject({ preset: scenario });
-  });
 
   it('gives the answer if no run shows it, and names an unknown id', async () => {
     const id = 'raft-and-paxos';

@@ -28,7 +28,6 @@ import { BUG_TEXTS } from '../../wording/bugs/bugTexts.ts';
 import { goneStopTexts, linkMismatchText, linkProblemText } from '../../wording/problems/linkProblem.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import { UsageError } from '../shell/program.ts';
-import { formerRunLink } from './formerRuns.ts';
 import { type HeadlessResult, runHeadless } from './headless.ts';
 
 export function linkUsageError(problem: LinkProblem): UsageError {
@@ -64,8 +63,6 @@ export async function readRunLink(word: string): Promise<Link> {
   const id = questionIdOfLink(word);
   if (id === null) return readLinkArgument(word);
   const { clip, answer } = knownQuestion(id);
-  const former = await formerRunLink(id);
-  if (former) return former;
   if (!clip) throw new UsageError(sentences(t`No run shows the answer to this question.`, t(answer)));
   const scenario = scenarioOfClip(clip, BUG_TEXTS);
   const { step, at: tick } = clipResult(findClip(scenario, clip, await loadJobBook(scenario.setup)));

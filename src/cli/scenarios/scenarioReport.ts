@@ -133,7 +133,6 @@ function jsonServer({ group, health, raft, machine }: ServerNode): object {
   const { role, currentTerm, votedFor, commitIndex, lastApplied, log, snapshot } = raft;
   return {
     group,
-    up: health === 'up',
     health,
     role: role.kind,
     currentTerm,

@@ -31,8 +31,6 @@ const OPEN_PROBLEM = v.pipe(
     searchedTests: v.optional(COUNT, 1),
     /** The checks that a run lacked in which it came. So they aren't needed to see it. */
     missedChecks: v.optional(v.array(v.string()), []),
-    /** Unused. It stays because it's a field of the released file. */
-    causes: v.optional(v.array(v.string()), []),
     /** Each test needs its share of the clean runs, because the rate may differ between tests. */
     cleanPerTest: v.pipe(COUNT, v.minValue(1)),
     /** The runs with fresh seeds since it last came, all of the code with this hash. Only `clean` ones could have shown it. */
@@ -129,7 +127,6 @@ export function remember(memory: Memory, { tally, options, code, lastSeed, testC
       seeds,
       searchedTests,
       missedChecks: first.missedChecks,
-      causes: [],
       cleanPerTest,
       since: null,
     };

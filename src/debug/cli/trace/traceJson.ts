@@ -8,8 +8,7 @@ import { ownCodeFirst } from '../../codePaths/codeListing.ts';
 import { findingDetail, findingTitle } from '../../findings/findings.ts';
 import type { Explanation, Finding, FindingOrClue, ImportWarning, RecordingInfo } from '../../recording/recording.ts';
 
-export interface FindingJson extends Omit<Finding, 'facts' | 'rule' | 'later'> {
-  readonly rule: string | null;
+export interface FindingJson extends Omit<Finding, 'facts' | 'later'> {
   readonly title: string;
   readonly detail: string;
   readonly later: readonly FindingJson[];
@@ -49,10 +48,8 @@ export function recordingJson(info: RecordingInfo): RecordingJson {
 }
 
 function findingJson(finding: Finding): FindingJson {
-  const { kind, invariant, index, facts, nodes, code, step, at, times, later } = finding;
+  const { kind, invariant, rule, index, facts, nodes, code, step, at, times, later } = finding;
   const [title, detail] = [findingTitle(facts.code), findingDetail(finding)];
-  // Released reports have an older name for this rule.
-  const rule = finding.rule === 'isStale' ? 'ignoreStaleReply' : finding.rule;
   const json = {
     kind,
     rule,

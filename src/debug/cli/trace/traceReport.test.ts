@@ -95,13 +95,6 @@ it.each([
   expect(findingCodeLines(wrong, find)).toContain(`>    5 | ${'x'.repeat(140 - ending.length)}${ending}`);
 });
 
-it('JSON keeps the released name of the rule isStale', () => {
-  const findings = [{ ...wrong, rule: 'isStale', later: [{ ...wrong, rule: 'grantVote' }] }] as const;
-  expect(recordingJson(info({ findings })).findings).toMatchObject([
-    { rule: 'ignoreStaleReply', later: [{ rule: 'grantVote' }] },
-  ]);
-});
-
 it('a folder’s summary has failures first, and counts messages that differ only in numbers together', () => {
   const report = createFolderReport();
   const good = info({ outcome: 'ok', firstWrong: null, findings: [] });
