@@ -49,9 +49,11 @@ function banOf(node: SyntaxNode, parent: SyntaxNode | null, field: string): [str
   if (node.type === 'Identifier') {
     const name = String(node.name);
     if (isFieldName(parent, field)) return /[lL]ocale/.test(name) ? [name, ORDER] : null;
+    const member = parent?.type === 'MemberExpression' && field === 'object' ? (parent.property as SyntaxNode) : null;
+    const what = member && !parent?.computed ? String(member.name) : '';
+    // This reads neither the clock nor the time zone.
+    if (name === 'Date' && what === 'UTC') return null;
     if (name === 'Math') {
-      const member = parent?.type === 'MemberExpression' && field === 'object' ? (parent.property as SyntaxNode) : null;
-      const what = member && !parent?.computed ? String(member.name) : '';
       if (EXACT_MATH.test(what)) return null;
       return what === 'random' ? ['Math.random', DRAW] : [`Math.${what}`, EXACT];
     }

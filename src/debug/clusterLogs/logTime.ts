@@ -1,5 +1,4 @@
 // Parses the timestamp of a log line. A line may have two: one from a log collector's prefix, and one from the program.
-import { daysSinceEpoch } from '../../model/base/calendar.ts';
 import type { LogTime } from './report.ts';
 
 /** Matches `2024-09-26T12:21:57.892+0530`, `2016/05/02 00:59:56`, or syslog's `Apr 29 15:35:29`. */
@@ -10,7 +9,7 @@ const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 const SECONDS = /"ts": ?(\d{10}(?:\.\d+)?)/;
 const DAY_MS = 86_400_000;
 /** Syslog's timestamps have no year. Until a line gives one, they are in 2000: a leap year, and before these programs existed. */
-const YEARLESS_MS = daysSinceEpoch(2000, 7, 2) * DAY_MS;
+const YEARLESS_MS = Date.UTC(2000, 6, 2);
 
 export const hasYear = ({ ms }: LogTime): boolean => ms > YEARLESS_MS + 365 * DAY_MS;
 
@@ -30,13 +29,11 @@ function msOf(found: RegExpMatchArray, nearMs: number): number {
   const [, year, month, day, hours, minutes, seconds, zoneHours = '+0', zoneMinutes = '0', name, ...clock] = found;
   if (name !== undefined) {
     const [dayOfMonth, ...time] = clock;
-    const msIn = (guess: number) =>
-      daysSinceEpoch(guess, MONTHS.indexOf(name) / 3 + 1, Number(dayOfMonth)) * DAY_MS + clockMs(time);
+    const msIn = (guess: number) => Date.UTC(guess, MONTHS.indexOf(name) / 3, Number(dayOfMonth)) + clockMs(time);
     return msIn(1970 + Math.round((nearMs - msIn(1970)) / (365.2425 * DAY_MS)));
   }
   const zone = Number(zoneHours) * 60 + Number(zoneMinutes) * (zoneHours.startsWith('-') ? -1 : 1);
-  const days = daysSinceEpoch(Number(year), Number(month), Number(day));
-  return days * DAY_MS + clockMs([hours, minutes, seconds]) - zone * 60_000;
+  return Date.UTC(Number(year), Number(month) - 1, Number(day)) + clockMs([hours, minutes, seconds]) - zone * 60_000;
 }
 
 function clockMs([hours, minutes, seconds]: readonly (string | undefined)[]): number {

@@ -1,5 +1,4 @@
 // Parses numbers, times and server names in the various forms in which programs write them.
-import { daysSinceEpoch } from '../../model/base/calendar.ts';
 import { RECORDING_LIMITS } from '../recording/recordingLimits.ts';
 import { limitExceededError } from './importer.ts';
 
@@ -30,9 +29,8 @@ function parseIsoTimeUs(text: string): number | undefined {
   const match = ISO_TIME.exec(text.replace(',', '.'));
   if (!match) return undefined;
   const part = (i: number) => Number(match[i] ?? 0);
-  const days = daysSinceEpoch(part(1), part(2), part(3));
   const zone = (match[7] === '-' ? -1 : 1) * (part(8) * 60 + part(9));
-  return ((days * 24 + part(4)) * 60 + part(5) - zone) * 60e6 + Math.round(part(6) * 1e6);
+  return Date.UTC(part(1), part(2) - 1, part(3), part(4), part(5) - zone) * 1000 + Math.round(part(6) * 1e6);
 }
 
 /** Times from this value on (September 2001) are dates. Smaller times are relative to the start of the run. */
