@@ -10,7 +10,7 @@ const LAYERS: Readonly<Record<string, readonly [layers: string, packages?: RegEx
   model: [''],
   files: [''],
   planner: [''],
-  scenario: ['files planner'],
+  scenario: ['files planner', /^damerau-levenshtein$/],
   content: ['translations scenario', /^@stdlib\/datasets-/],
   links: ['scenario content', /^(fflate|valibot)$/],
   wording: ['translations files scenario'],

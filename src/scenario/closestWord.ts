@@ -1,4 +1,8 @@
 // Finds the "did you mean" suggestion for a mistyped word.
+import levenshtein from 'damerau-levenshtein';
+
+/** Swapping two adjacent letters counts as one edit. */
+const editDistance = (a: string, b: string): number => levenshtein(a, b).steps;
 
 /** Returns the candidate with the smallest edit distance to `word`, or null if none is close enough. */
 export function closestWord(word: string, candidates: readonly string[]): string | null {
@@ -28,23 +32,4 @@ export function isSlipFor(typed: string, word: string): boolean {
   if (distance > 1) return a.slice(0, 3) === b.slice(0, 3) && distance * 4 < length;
   const hasOtherLetter = a.length === b.length && [...a].sort().join() !== [...b].sort().join();
   return !hasOtherLetter || (length > 4 && a[0] === b[0]);
-}
-
-/** Swapping two adjacent letters counts as one edit (optimal string alignment distance). */
-function editDistance(a: string, b: string): number {
-  let beforeLast: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const cost = a[i - 1] === b[j - 1] ? 0 : 1;
-      let distance = Math.min((row[j - 1] as number) + 1, (last[j] as number) + 1, (last[j - 1] as number) + cost);
-      const swapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      if (swapped) distance = Math.min(distance, (beforeLast[j - 2] as number) + 1);
-      row.push(distance);
-    }
-    beforeLast = last;
-    last = row;
-  }
-  return last[b.length] as number;
 }
