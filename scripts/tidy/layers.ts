@@ -21,7 +21,7 @@ const LAYERS: Readonly<Record<string, readonly [layers: string, packages?: RegEx
   export: ['translations planner scenario wording wire engine'],
   userCode: ['engine', /^(quickjs-emscripten-core|@jitl\/quickjs-wasmfile-release-sync)$/],
   worker: ['translations files scenario wording wire engine export userCode'],
-  cli: [SHELL, /^(node:|valibot$)/],
+  cli: [SHELL, /^(node:|valibot$|string-width$)/],
   ui: [PAGE, /^(?!node:)/],
   site: ['translations scenario content links wording faq engine worker ui', /^react(-dom\/server)?$/],
   main: ['scenario ui', /^react/],

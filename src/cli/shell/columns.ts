@@ -1,9 +1,7 @@
 // Measures, cuts and wraps lines for a terminal.
+import stringWidth from 'string-width';
 
-/** Chinese characters and their punctuation take two columns. */
-const WIDE = /[\p{Script=Han}\u3001-\u3011\uff01-\uff5e]/gu;
-
-export const columnsOf = (text: string): number => text.length + (text.match(WIDE)?.length ?? 0);
+export const columnsOf = (text: string): number => stringWidth(text);
 
 export function cutTo(text: string, width: number): string {
   if (columnsOf(text) <= width) return text;
