@@ -1,4 +1,5 @@
 // Puts a picture's title and description into its SVG or PNG file.
+import CRC32 from 'crc-32';
 import { t, verbatim } from '../../../translations/translate.ts';
 import { sentences, withFullStop } from '../../../wording/text/richText.ts';
 
@@ -45,17 +46,7 @@ export function pngWithText(png: Blob, { title, paragraphs }: TextAlternative): 
 /** An iTXt chunk without compression or language: its length, type, data and checksum. */
 function textChunk(keyword: string, text: string): Blob {
   const body = new TextEncoder().encode(`iTXt${keyword}\0\0\0\0\0${text.replaceAll('\0', ' ')}`);
-  return new Blob([bigEndian(body.length - 'iTXt'.length), body, bigEndian(crc32(body))]);
+  return new Blob([bigEndian(body.length - 'iTXt'.length), body, bigEndian(CRC32.buf(body))]);
 }
 
 const bigEndian = (n: number): Uint8Array<ArrayBuffer> => Uint8Array.of(n >>> 24, n >>> 16, n >>> 8, n);
-
-/** fflate has this too, but doesn't export it. */
-function crc32(bytes: Uint8Array): number {
-  let crc = ~0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc;
-}
