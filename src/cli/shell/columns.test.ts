@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cutTo, wrapTo } from './columns.ts';
+import { columnsOf, cutTo, wrapTo } from './columns.ts';
 
 it.each([
   ['abcde', 'abcde'],
