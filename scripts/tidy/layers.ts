@@ -6,8 +6,8 @@ const SHELL = 'translations files scenario content links wording homework faq en
 
 /** Each layer, the layers above it in this table that it may import besides `model`, and the packages that it may use. */
 const LAYERS: Readonly<Record<string, readonly [layers: string, packages?: RegExp]>> = {
-  translations: [''],
   model: [''],
+  translations: [''],
   files: [''],
   planner: [''],
   scenario: ['files planner', /^damerau-levenshtein$/],

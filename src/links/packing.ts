@@ -1,6 +1,8 @@
 // Compresses a text for a URL: deflate with a dictionary, then base64url. Decompression stops at a size limit, because links are
 // untrusted.
+
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
+import { addToFnv, FNV_START } from '../model/base/fnv1a.ts';
 import { LINK_DICTIONARY } from './dictionary.ts';
 
 /** How many compressed bytes are inflated at once. One byte can expand to about 1,000, so this limits the overshoot. */
@@ -38,13 +40,11 @@ export function decompressText(encoded: string, maxChars: number): string | null
   return text.length <= maxChars ? text : null;
 }
 
-const EMPTY_HASH = 0x811c9dc5;
-const addToHash = (hash: number, byte: number): number => Math.imul(hash ^ byte, 0x01000193);
 const foldHash = (hash: number): number => (hash ^ (hash >>> 24)) & 0xffffff;
 
 /** Returns a four-character checksum that detects a truncated or changed text (FNV-1a, folded to 24 bits). */
 export function linkChecksum(text: string): string {
-  const folded = foldHash(strToU8(text).reduce(addToHash, EMPTY_HASH));
+  const folded = foldHash(strToU8(text).reduce(addToFnv, FNV_START));
   return toBase64Url(Uint8Array.of(folded >> 16, folded >> 8, folded));
 }
 
@@ -52,10 +52,10 @@ export function linkChecksum(text: string): string {
 export function prefixWithChecksum(text: string, checksum: string): string | null {
   const wanted = fromBase64Url(checksum)?.reduce((sum, byte) => sum * 256 + byte, 0);
   const bytes = strToU8(text);
-  let hash = EMPTY_HASH;
+  let hash = FNV_START;
   let length = 0;
   bytes.forEach((byte, i) => {
-    hash = addToHash(hash, byte);
+    hash = addToFnv(hash, byte);
     if (foldHash(hash) === wanted) length = i + 1;
   });
   return length > 0 ? strFromU8(bytes.subarray(0, length)) : null;

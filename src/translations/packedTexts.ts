@@ -1,4 +1,5 @@
 // A small form of a catalogue, for a first visit. The code has the English already, so a hash stands for it.
+import { fnvOfText } from '../model/base/fnv1a.ts';
 import { type Catalogue, indexCatalogues, type Plural, type TranslatedText } from './catalogue.ts';
 
 /** Two lists of the same length, which compress better than pairs. A placeholder is named by its position in the English. */
@@ -8,11 +9,7 @@ export interface PackedTexts {
 }
 
 /** The 32-bit FNV-1a of a `translationKey`. A test checks that no two texts have the same. */
-export function hashOfKey(key: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
-  return (hash >>> 0).toString(36);
-}
+export const hashOfKey = (key: string): string => fnvOfText(key).toString(36);
 
 function withPositions({ names, text }: TranslatedText): string | Plural {
   const renamed = (form: string): string => form.replace(/\{(\w+)\}/g, (_, name) => `{${names.indexOf(name)}}`);

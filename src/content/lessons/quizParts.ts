@@ -1,5 +1,6 @@
 // Building blocks of quizzes: seeded random choices, questions and common script lines. Each quiz text is written in full and
 // marked with `varying`, so that it can be translated.
+import { fnvOfText } from '../../model/base/fnv1a.ts';
 import { varying } from '../../translations/scenarioText.ts';
 
 /** Makes random choices from a seed. `what` names a choice, so that a quiz's choices are independent. */
@@ -29,8 +30,7 @@ export type Quiz = (
 
 export function quizRandom(seed: number): QuizRandom {
   const draw = (what: string) => {
-    let hash = 0x811c9dc5; // The FNV-1a hash.
-    for (const letter of `${seed} ${what}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
+    const hash = fnvOfText(`${seed} ${what}`);
     return (hash ^ (hash >>> 15)) >>> 0;
   };
   return {

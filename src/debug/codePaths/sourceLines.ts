@@ -1,4 +1,5 @@
 // Finds a line that a trace refers to in the user's source file. The file may have changed since the recording.
+import { addToFnv, FNV_START } from '../../model/base/fnv1a.ts';
 import type { SourceLocation } from '../recording/sourceLocation.ts';
 
 /** No student's source file is larger than this. */
@@ -8,9 +9,7 @@ export const splitSourceLines = (text: string): readonly string[] => text.split(
 
 /** The FNV-1a hash of the trimmed line in UTF-8 (docs/debug/trace.md). */
 export function lineHash(line: string): number {
-  let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(line.trim())) hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash >>> 0;
+  return new TextEncoder().encode(line.trim()).reduce(addToFnv, FNV_START) >>> 0;
 }
 
 /** Matches the start of a Go function. Captures the receiver type and the function name. */

@@ -1,4 +1,5 @@
 // Compares texts that a trace may have shortened to their start, length and hash (docs/debug/trace.md).
+import { addToFnv } from '../../model/base/fnv1a.ts';
 import { jsonValueText } from '../importers/values.ts';
 
 /** `length#hash`: a text's length in UTF-8 bytes and its 32-bit FNV-1a hash. Shortening a text keeps its digest. */
@@ -19,8 +20,7 @@ export function textDigestOf(value: unknown): TextDigest {
 export function digestAfterAppend(id: TextDigest, text: string): TextDigest {
   const [length = '', hex = ''] = id.split('#');
   const bytes = utf8(text);
-  let hash = Number.parseInt(hex, 16);
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+  const hash = bytes.reduce(addToFnv, Number.parseInt(hex, 16));
   return `${Number(length) + bytes.length}#${(hash >>> 0).toString(16)}`;
 }
 

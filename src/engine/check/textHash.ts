@@ -1,4 +1,5 @@
 // Hashes strings. Long strings are cached with their hashes, so after an append only the new suffix is hashed.
+import { addToFnv } from '../../model/base/fnv1a.ts';
 
 /** The hash of the empty string. */
 const EMPTY_HASH = 0x2545f491;
@@ -53,6 +54,6 @@ function longestPrefix(texts: readonly string[], text: string): number {
 /** Continues a hash with the characters of `text` from index `from`. Each step is one-to-one, so differences are kept. */
 function continueHash(before: number, text: string, from: number): number {
   let h = before;
-  for (let i = from; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  for (let i = from; i < text.length; i++) h = addToFnv(h, text.charCodeAt(i));
   return h;
 }

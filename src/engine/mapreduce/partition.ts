@@ -1,14 +1,14 @@
 // Assigns keys to reduce tasks (MapReduce paper, §4.1): by hash, or by key range for a sort, so that the outputs are in order.
+import { fnvOfText } from '../../model/base/fnv1a.ts';
 
 /** Returns a key's reduce task. `ranges` has the first key of each task after the first. If it's empty, the key is hashed. */
 export function reduceTaskFor(key: string, reduces: number, ranges: readonly string[]): number {
   return ranges.length > 0 ? rangeOf(key, ranges) : hash(key) % reduces;
 }
 
-/** Returns the FNV-1a hash of the UTF-16 units, as an unsigned integer. */
+/** Folds the upper bits into the lower ones, which alone decide a small remainder. */
 function hash(key: string): number {
-  let h = 0x811c9dc5;
-  for (let i = 0; i < key.length; i++) h = Math.imul(h ^ key.charCodeAt(i), 0x01000193);
+  const h = fnvOfText(key);
   return (h ^ (h >>> 16)) >>> 0;
 }
 
