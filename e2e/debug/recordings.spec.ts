@@ -12,7 +12,7 @@ test('a file with several runs shows the one that fails, what was checked, and t
   await playground.openArea('debug');
   await page
     .locator('.debug-drop input')
-    .setInputFiles({ name: 'runs.log', mimeType: 'text/plain', buffer: Buffer.from(text, 'utf16le') });
+    .setInputFiles({ name: 'runs.log', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${text}`, 'utf16le') });
   await expect(page.getByRole('heading', { name: /^This run breaks/ })).toBeVisible();
   await page.getByLabel('This file has 2 runs, and 1 fails.').selectOption('1');
   await expect(page.getByRole('heading', { name: 'No broken rule found' })).toBeVisible();

@@ -13,7 +13,9 @@ test('a dropped scenario opens in the editor, and one in an unclear encoding is 
       },
       [...bytes],
     );
-  await drop(Buffer.from('Try this:\r\n```\r\nRAFT 1\r\nNodes ４\r\ncall c1 put x “a b”；heal\r\n```', 'utf16le'));
+  await drop(
+    Buffer.from('\ufeffTry this:\r\n```\r\nRAFT 1\r\nNodes ４\r\ncall c1 put x “a b”；heal\r\n```', 'utf16le'),
+  );
   await expect(page.locator('.cm-line[data-mark]')).toHaveText(['call c1 put x “a b”；heal']);
   await expect(page.locator('[data-node][data-role]')).toHaveCount(4);
   await drop(Buffer.from('raft 1\ntitle \xd6\xd0\xce\xc4', 'latin1'));

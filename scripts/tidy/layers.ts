@@ -8,7 +8,7 @@ const SHELL = 'translations files scenario content links wording homework faq en
 const LAYERS: Readonly<Record<string, readonly [layers: string, packages?: RegExp]>> = {
   model: [''],
   translations: [''],
-  files: [''],
+  files: ['', /^@exodus\/bytes\//],
   planner: [''],
   scenario: ['files planner', /^damerau-levenshtein$/],
   content: ['translations scenario', /^@stdlib\/datasets-/],

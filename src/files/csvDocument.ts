@@ -1,5 +1,5 @@
 // Reads a table as CSV, and changes some of its cells. All other bytes stay as they are, whatever the encoding.
-import { createDecoder } from './decodeText.ts';
+import { decodeLeniently, encodingOf } from './decodeText.ts';
 
 export interface CellChange {
   readonly row: number;
@@ -9,7 +9,7 @@ export interface CellChange {
 }
 
 export interface CsvDocument {
-  /** The cells, without their quotes and surrounding spaces. */
+  /** The cells, without their quotes and surrounding spaces. A code page's letters beyond ASCII are U+FFFD. */
   readonly rows: readonly (readonly string[])[];
   readonly withChanges: (changes: readonly CellChange[]) => Uint8Array<ArrayBuffer>;
 }
@@ -38,11 +38,10 @@ const unquoted = (cell: string): string =>
 
 /** Returns null if the file isn't CSV with this separator. */
 export function readCsv(bytes: Uint8Array, separator: ',' | ';' | '\t'): CsvDocument | null {
-  const decoder = createDecoder();
-  const rows = splitRows(decoder.push(bytes) + decoder.end(), separator);
-  const encoding = decoder.encoding();
+  const rows = splitRows(decodeLeniently(bytes), separator);
+  const encoding = encodingOf(bytes);
   // The same rows are split again with one character for each byte, or for each two of UTF-16. That can be undone exactly.
-  const shifts = encoding === 'UTF-16LE' ? [0, 8] : encoding === 'UTF-16BE' ? [8, 0] : [0];
+  const shifts = encoding === 'utf-16le' ? [0, 8] : encoding === 'utf-16be' ? [8, 0] : [0];
   let units = '';
   for (let at = 0; at < bytes.length; at += shifts.length)
     units += String.fromCharCode(shifts.reduce((unit, shift, i) => unit | ((bytes[at + i] ?? 0) << shift), 0));

@@ -10,23 +10,13 @@ const bytes = (text: string) => Buffer.from(text, 'latin1');
 const TEXTS = ['raft 1\ntitle Café 中文 😀 \ufffd\n\nend', 'हिन्दी भाषा\nहिन्दी\n', '一个人，一本书。\n一天\n', 'a\n'];
 
 describe('a file', () => {
-  it('gives the same text in UTF-8 and UTF-16, with or without a byte order mark, with any line end', () => {
+  it('gives the same text in UTF-8, and in UTF-16 with its byte order mark, with any line end', () => {
     for (const text of TEXTS)
       for (const encode of [utf8, little, big])
-        for (const mark of ['', '\ufeff'])
+        for (const mark of encode === utf8 ? ['', '\ufeff'] : ['\ufeff'])
           for (const end of ['\n', '\r\n', '\r'])
             expect(decodeText(encode(mark + text.replaceAll('\n', end)))).toMatchObject({ ok: true, text });
-    expect(decodeText(utf8(''))).toEqual({ ok: true, text: '', encoding: 'UTF-8' });
-  });
-
-  it('is read as Windows-1252 if it looks like a Western European language', () => {
-    expect(
-      decodeText(bytes('\xe9 \xe8 Gr\xf6\xdfe a\xe7\xe3o \x93\xe9t\xe9\x94 5\xa0\x80 \x96 \xab\xa0a\xa0\xbb')),
-    ).toEqual({
-      ok: true,
-      text: 'é è Größe ação “été” 5\xa0€ – «\xa0a\xa0»',
-      encoding: 'Windows-1252',
-    });
+    expect(decodeText(utf8(''))).toEqual({ ok: true, text: '' });
   });
 
   it.each([
@@ -36,7 +26,9 @@ describe('a file', () => {
     ['Shift JIS', '\x93\xfa\x96\x7b\x8c\xea'],
     ['EUC-KR', '\xc7\xd1\xb1\xdb'],
     ['Windows-1251', '\xeb\xe8\xe4\xe5\xf0'],
-    ['Windows-1250', 'b\xb3\xb9d'],
+    ['Windows-1250', '\xc8ern\xfd'],
+    ['Windows-1252', 'Gr\xf6\xdfe'],
+    ['Windows-1254', 'Y\xfdlmaz'],
     ['UTF-8 that is cut off', '\xe4\xb8'],
     ['a mix', '\xc3\xa9 \xe9'],
   ])('is refused in %s, with the line and the encoding as the cause', (_, word) => {
@@ -45,8 +37,8 @@ describe('a file', () => {
     expect(decoded.ok || encodingProblemText(decoded)).toContain('encoding');
   });
 
-  it('is refused if it is no text, or half a character of UTF-16', () => {
-    for (const file of ['PK\x03\x04\x14\0\0\0\x08\0', '\xff\xfe\0\0a\0\0\0', `${'a'.repeat(99)}\0b`])
+  it('is refused if it is no text, UTF-16 without its mark, or half a character of UTF-16', () => {
+    for (const file of ['a\0\n\0', 'PK\x03\x04\x14\0\0\0\x08\0', '\xff\xfe\0\0a\0\0\0', `${'a'.repeat(99)}\0b`])
       expect(decodeText(bytes(file))).toMatchObject({ ok: false, fault: 'zero-bytes' });
     expect(decodeText(little('\ufeffa\n\ud800b'))).toMatchObject({ ok: false, line: 2 });
   });
@@ -65,7 +57,7 @@ describe('a file', () => {
         const decoder = createDecoder();
         let text = '';
         for (let at = 0; at < file.length; at += size) text += decoder.push(file.subarray(at, at + size));
-        return { text: text + decoder.end(), problem: decoder.problem(), encoding: decoder.encoding() };
+        return { text: text + decoder.end(), problem: decoder.problem() };
       });
       for (const other of others) expect(other).toEqual(whole);
     }

@@ -6,7 +6,7 @@ import type { Chapter } from '../content/lessons/lesson.ts';
 import { chapterOfQuiz, LESSONS, QUIZ_CHAPTERS, quizId, quizTitle } from '../content/lessons/lessons.ts';
 import { buildQuiz, chapterQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
-import { withLineFeeds } from '../files/decodeText.ts';
+import { withLineFeeds } from '../files/lineFeeds.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { migrateLesson } from '../links/migration.ts';
 import { namedQuiz } from '../links/namedQuiz.ts';

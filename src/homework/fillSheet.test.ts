@@ -203,3 +203,26 @@ it.each(['١٠', '10%', '-10', '1 000', '10²', '###', "'10", '5.000E+01'])(
 it.each(['', '0.00'])('says what the scores are out of if the maximum is %j', (maximum) => {
   expect(fill(canvas('', '', maximum), { a_11_1_a: 1 }).summary).toContain('the scores are out of 3');
 });
+
+it.each([
+  [
+    'Canvas',
+    (a) => `Student,ID,Votes (71)\nPoints Possible,,3\n"M\xfcller, J\xf6rg",11,${a}\n`,
+    'mullerjorg_11_5_a.json',
+  ],
+  [
+    'Moodle',
+    (a) => `Identifier,"Full name",Group,Grade,"Maximum grade"\nParticipant 11,J\xf6rg M\xfcller,Red,${a},3\n`,
+    'Jörg Müller_11_assignsubmission_file/a.json',
+  ],
+] as [string, (grade: string) => string, string][])('fills a sheet of %s in a code page', (_, text, file) => {
+  const filled = (grade: string) => {
+    const sheet = readGradeSheet(Buffer.from(text(grade), 'latin1')) as GradeSheet;
+    const grades = { tasks: [1, 2, 3], students: [{ source: { file }, name: '', score: 2, outOf: 3 }] };
+    const { bytes } = fillSheet(sheet, sheet.columns[0] as GradeSheetColumn, grades as unknown as Grades);
+    return Buffer.from(bytes).toString('latin1');
+  };
+  expect(filled('')).toBe(text('2'));
+  // A word in GBK stays, as any word does.
+  expect(filled('\xc3\xe2\xbf\xbc')).toBe(text('\xc3\xe2\xbf\xbc'));
+});

@@ -78,7 +78,7 @@ export function fillSheet(
         skip(t`The grade of “${name}” can’t be changed. Unlock it in Moodle’s gradebook, or remove its override.`);
       else if (students.some((other, k) => pointsOf(other) !== points && rows[k]?.includes(student)))
         skip(t`Another file of this student has another score. Remove one, or enter the grade yourself.`);
-      else if (/\p{L}/u.test(old)) skip(t`The cell says “${old}”, which stays.`);
+      else if (/[\p{L}\ufffd]/u.test(old)) skip(t`The cell says “${old}”, which stays.`);
       else if (isDifferent && !mayReplace) {
         differing.add(row);
         skip(t`“${name}” already has the grade ${old}, which stays. The file has earned ${points}.`);

@@ -64,8 +64,8 @@ export const maximumProblem = ({ title, maximum }: GradeSheetColumn): string | n
     ? t`The maximum of the column “${title}” is “${maximum}”, which can’t be read. Write it as a plain number, such as 10.`
     : null;
 
-/** Under “Grade can be changed”, in the lecturer's language. The last is 否. */
-const NO = /^(?:no|non|não|nein|nee|nej|nie|нет|いいえ|\u5426)$/i;
+/** Under “Grade can be changed”, in the lecturer's language. The last is 否. A code page's ã is U+FFFD. */
+const NO = /^(?:no|non|n[ã\ufffd]o|nein|nee|nej|nie|нет|いいえ|\u5426)$/i;
 
 const indexOf = (cells: readonly string[], title: RegExp): number => cells.findIndex((cell) => title.test(cell));
 

@@ -31,6 +31,12 @@ const asFolder = (name: string): string =>
     .replace(/[\s_]+/g, ' ')
     .trim();
 
+const blurred = (name: string): string => name.replace(/[^ -~]+/g, '\ufffd');
+
+/** In a sheet that was saved in a code page, only a name's ASCII letters can be compared, if it has any. */
+const isSameName = (inSheet: string, name: string): boolean =>
+  inSheet.includes('\ufffd') && /[a-z]/.test(inSheet) ? blurred(inSheet) === blurred(name) : inSheet === name;
+
 /** Returns a match for each file. */
 export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): Match[] {
   const { platform, csv, groupColumns } = sheet;
@@ -51,7 +57,7 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     // Older versions put the group before the name. With blind marking, the name is the identifier's word.
     const names = [name, csv.rows[row]?.[0]?.replace(/\d+$/, '') ?? ''].map(asFolder);
     const prefixes = ['', ...groupColumns.map((i) => `${asFolder(csv.rows[row]?.[i] ?? '')}-`)];
-    if (names.some((one) => prefixes.some((prefix) => prefix + one === folder))) return true;
+    if (names.some((one) => prefixes.some((prefix) => isSameName(prefix + one, folder)))) return true;
     // A name can be spelled in another way. But the lecturer can also have deleted the column of groups.
     const typed = asFolder(typedName);
     const isOfOther = students.some(

@@ -1,7 +1,5 @@
-// Reads the small files of a zip archive (PKWARE's APPNOTE, section 4.3). fflate's own reader trusts the sizes that an archive
-// states, and fails as a whole for one bad file, so only its inflater is used.
+// Reads the small files of a zip archive (PKWARE's APPNOTE, section 4.3). docs/design/dependencies.md says why no library does.
 import { Inflate } from 'fflate';
-import { decodeText } from '../files/decodeText.ts';
 
 export interface ZipEntry {
   readonly path: string;
@@ -41,9 +39,8 @@ export function zipEntries(bytes: Uint8Array, maxEntries: number): ZipEntry[] | 
     );
     const start = header + 30 + u16(header + 26) + u16(header + 28);
     const [data, method, isEncrypted] = [bytes.subarray(start, start + packed), u16(at + 10), u16(at + 8) & 1];
-    const decoded = decodeText(name);
     return {
-      path: (decoded.ok ? decoded.text : new TextDecoder().decode(name)).replaceAll('\\', '/'),
+      path: new TextDecoder().decode(name).replaceAll('\\', '/'),
       size,
       unpack: () => (isEncrypted ? null : method === 0 && packed === size ? data : inflated(data, size)),
     };

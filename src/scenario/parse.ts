@@ -1,6 +1,6 @@
 // Parses a scenario: header, setup, script and user commands (`by hand`). Returns errors and never throws.
 
-import { withLineFeeds } from '../files/decodeText.ts';
+import { withLineFeeds } from '../files/lineFeeds.ts';
 import type { Command } from '../model/scenario/command.ts';
 import type { Condition, Scenario, Statement, VariedRow } from '../model/scenario/scenario.ts';
 import {

@@ -1,7 +1,7 @@
 // Reads drawn logs as people copy them from an exam, a forum or a table (docs/learn/drawn-logs.md). Every word of the text is used, or
 // is listed as left out. Never throws.
 
-import { withLineFeeds } from '../files/decodeText.ts';
+import { withLineFeeds } from '../files/lineFeeds.ts';
 import type { LogIndex, Term } from '../model/base/ids.ts';
 import {
   DRAWING_LIMITS,

@@ -1,7 +1,8 @@
 // Reads the files named on the command line. Each problem becomes a UsageError that names the file.
 
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
-import { decodeText, withLineFeeds } from '../../files/decodeText.ts';
+import { decodeText } from '../../files/decodeText.ts';
+import { withLineFeeds } from '../../files/lineFeeds.ts';
 import { printable } from '../../files/printable.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
@@ -67,12 +68,9 @@ function readSome(file: number, into: Buffer): number {
   }
 }
 
-/** Decodes a file's bytes. The encoding Windows-1252 can only be guessed, so it causes a warning on standard error. */
 export function decodeFileText(name: string, bytes: Uint8Array): string {
   const decoded = decodeText(bytes);
   if (!decoded.ok) throw new UsageError(`${printable(name)}:${decoded.line}: ${encodingProblemText(decoded)}`);
-  if (decoded.encoding === 'Windows-1252')
-    console.error(t`${printable(name)} isn’t UTF-8, so it was read in the encoding Windows-1252.`);
   return decoded.text;
 }
 

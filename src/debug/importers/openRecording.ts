@@ -1,5 +1,4 @@
 // Opens a file of any supported format, and splits it into runs. Only the recognised content is kept in memory.
-import { isJsonInOtherEncoding } from '../../files/decodeText.ts';
 import { type ClusterLogFile, createLogEventCollector } from '../clusterLogs/logFile.ts';
 import type { FieldCorrections, FileProblem, ImportWarning } from '../recording/recording.ts';
 import { RECORDING_LIMITS } from '../recording/recordingLimits.ts';
@@ -216,4 +215,12 @@ function problemOf(
   if (runs.length > 0) return { code: 'no-servers' };
   const start = texts.find((text) => text.trim() !== '')?.trim() ?? '';
   return remarks.find((remark) => remark.code === 'encoding') ?? { code: 'unknown-format', start: start.slice(0, 61) };
+}
+
+/**
+ * Whether a line is JSON in a different encoding than the rest of its file, so that events are lost. PowerShell's `>>`
+ * appends UTF-16 to any file. UTF-16 read as UTF-8 has zero bytes. UTF-8 read as UTF-16 turns `":` into one rare character.
+ */
+function isJsonInOtherEncoding(line: string): boolean {
+  return (line.includes('\0') && line.includes('"\0:')) || /[\u3a22\u223a].*[\u3a22\u223a]/s.test(line);
 }

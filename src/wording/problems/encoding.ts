@@ -3,10 +3,9 @@ import type { EncodingFault, EncodingProblem } from '../../model/problems/encodi
 import { later, t, type Untranslated } from '../../translations/translate.ts';
 
 const TEXTS: Readonly<Record<EncodingFault, Untranslated>> = {
-  'other-encoding': later`This line isn’t UTF-8. The file has another encoding, such as GBK, Shift JIS or Windows-1251. Save the file as UTF-8.`,
-  mixed: later`The file mixes UTF-8 with another encoding, from this line on. Save the file as UTF-8.`,
+  'other-encoding': later`This line isn’t UTF-8. The file has another encoding, such as Windows-1252 or GBK. Save the file as UTF-8.`,
   'broken-utf16': later`The file’s encoding is UTF-16, but this line has half a character. Save the file as UTF-8.`,
-  'zero-bytes': later`This isn’t plain text in UTF-8 or UTF-16: it has zero bytes. Save the file as plain text in UTF-8.`,
+  'zero-bytes': later`This line has zero bytes. The file isn’t plain text, or its encoding is UTF-16 without a byte order mark. Save the file as plain text in UTF-8.`,
 };
 
 /** The message has no file name or line number. The caller adds them. */

@@ -1,5 +1,5 @@
 // Recognises homework among the files that are dropped on the page. The grader is loaded only then.
-import { createDecoder } from '../../../files/decodeText.ts';
+import { decodeLeniently } from '../../../files/decodeText.ts';
 import { HAND_IN_FORMAT, isSystemFile } from '../../../homework/handIn.ts';
 import { pageStore } from '../../store/store.ts';
 import { filesInFolders } from './droppedFolders.ts';
@@ -9,12 +9,11 @@ const MAX_PROBED_FILES = 50;
 
 async function isHomeworkFile(file: File): Promise<boolean> {
   if (/\.zip$/i.test(file.name)) return true; // the page reads no other archives
-  const decoder = createDecoder();
   const head = await file
     .slice(0, 256)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
-  return (decoder.push(new Uint8Array(head)) + decoder.end()).includes(`"${HAND_IN_FORMAT}"`);
+  return decodeLeniently(new Uint8Array(head)).includes(`"${HAND_IN_FORMAT}"`);
 }
 
 /** Grades the files if there is homework among them, or if the dialog for grading is open. Returns false otherwise. */

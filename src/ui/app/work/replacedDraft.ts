@@ -1,5 +1,5 @@
 // Puts another text into the script's editor, without losing the draft.
-import { withLineFeeds } from '../../../files/decodeText.ts';
+import { withLineFeeds } from '../../../files/lineFeeds.ts';
 import { t } from '../../../translations/translate.ts';
 import { notify } from '../../session/notices.ts';
 import { replaceScenarioDraft } from '../../store/saved/draft.ts';

@@ -1,7 +1,7 @@
 // Exports the user's saved work to a file, imports such a file, and restores backups.
 
 import { createStore } from 'zustand/vanilla';
-import { createDecoder, decodeText } from '../../../files/decodeText.ts';
+import { decodeLeniently, decodeText } from '../../../files/decodeText.ts';
 import { USER_RULE_IDS, type UserRuleId } from '../../../model/raft/userRule.ts';
 import { isForStudents } from '../../../scenario/forStudents.ts';
 import { t } from '../../../translations/translate.ts';
@@ -46,9 +46,8 @@ const bytesOf = async (file: Blob) => new Uint8Array(await file.arrayBuffer());
 
 /** Whether a file contains saved work. Reads only the first 256 bytes. */
 export async function isWorkFile(file: File): Promise<boolean> {
-  const decoder = createDecoder();
   const head = await bytesOf(file.slice(0, 256)).catch(() => new Uint8Array());
-  return (decoder.push(head) + decoder.end()).includes(`"${WORK_FILE_FORMAT}"`);
+  return decodeLeniently(head).includes(`"${WORK_FILE_FORMAT}"`);
 }
 
 /** Merges a file's work into this browser's work, and shows the result. No code from the file runs. */

@@ -1,5 +1,6 @@
 // Reads a job's input from the user's files or pasted text.
-import { decodeText, withLineFeeds } from '../../../files/decodeText.ts';
+import { decodeText } from '../../../files/decodeText.ts';
+import { withLineFeeds } from '../../../files/lineFeeds.ts';
 import { JOB_LIMITS } from '../../../model/jobs/mapreduce.ts';
 import { utf8Length } from '../../../model/kv/kv.ts';
 import { t } from '../../../translations/translate.ts';
