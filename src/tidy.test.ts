@@ -50,7 +50,7 @@ describe('layers', () => {
     ['src/ui/session/other.ts', thread, 1],
     ['src/ui/workers/remote.ts', "import '../../worker/thread.ts';", 1],
     ['src/engine/a.ts', "import '../wording/a.ts';", 1],
-    ['src/translations/a.ts', "import '../model/a.ts';", 1],
+    ['src/model/a.ts', "import '../translations/a.ts';", 1],
     ['src/ui/debugParts.ts', "import('../debug/views/A.tsx');", 0],
     ['src/ui/frame/App.tsx', "import type { A } from '../../debug/recording/a.ts';", 1],
     ['src/ui/a.test.ts', "import '../debug/recording/a.ts';", 1],
