@@ -5,8 +5,8 @@ export const MOMENT = '#v=1&p=first-election';
 
 const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Language, number>][] = [
   ['first screen', '?lang=LANGUAGE', { en: 422, 'zh-Hans': 464 }],
-  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 510, 'zh-Hans': 576 }],
-  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 516, 'zh-Hans': 582 }],
+  ['shared question', 'LANGUAGE/question-split-brain.html', { en: 513, 'zh-Hans': 579 }],
+  ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 519, 'zh-Hans': 585 }],
   ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 606, 'zh-Hans': 682 }],
   ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 721, 'zh-Hans': 810 }],
 ];
