@@ -77,8 +77,9 @@ function silentVotersTime(
 }
 
 /**
- * Returns the time until a follower last named the period's leader and term. The leader has run that long, because it
- * can't lead the same term after a restart. Returns null if a member started in term 0: a new cluster can repeat a term.
+ * Returns the time until a follower last named the period's leader and term. The leader has run that long, however quiet
+ * its log is, because it can't lead the same term after a restart. Returns null if a member started in term 0: a new
+ * cluster can repeat a term.
  */
 function confirmedTime(
   { from, to }: Interval,

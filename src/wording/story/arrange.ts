@@ -1,5 +1,9 @@
 // Moves what the engine has recorded in the order of time to where it's told. An outcome with a `home` goes to that
 // episode, and a `next` command leaves its place once it has hit a message.
+//
+// A plain answer goes to its request, a failed attempt to the action under which it failed, and a cut-off server's defeats
+// to its fault, if they disturb nobody. An answer isn't plain if its request was queued or stuck at a later fault or
+// repair, or was queued behind an answer with its own line (engine/story/heldRequests.ts).
 
 import type { StepIndex } from '../../model/base/ids.ts';
 import { type Action, appendOutcome, type Episode, type Outcome } from '../../model/story.ts';

@@ -50,7 +50,8 @@ export function outcomeRows(episode: Episode, world: World, detail: Detail): Sto
   const { request, standing, actions, step } = episode;
   const all = storyLines(episode, world);
   const rowsOf = (lines: readonly StoryLine[]): StoryRow[] => {
-    // Only the first such line is marked. If the action may have caused it, the mark doesn't pass to a later one.
+    // "Meanwhile" marks the first line of an election that was due before the action, unless that is a defeat which the
+    // action may have caused. The mark then doesn't pass to a later line.
     const first = lines.find(({ last }) => isAside(last, episode, world, episode.dueCandidates));
     const isMarked = first && (!isDefeat(first.last) || isAside(first.last, episode, world, episode.unhindered));
     return lines.map((line) => lineRow(step, line, line === first && Boolean(isMarked)));
