@@ -63,12 +63,16 @@ const MESSAGE_KINDS = Object.keys({
 const COMPARISON = /^([<>]=?|!?=|is)$/;
 const ARTICLES = ['a', 'an', 'the', 'its'];
 
-/** A breakpoint's `leader != down` compares a role, while a script takes `down` for a selector. */
-export const comparesLeaderRole = (words: Words): boolean => /^(not )*leader !?= (leader|down)$/.test(phraseOf(words));
+/**
+ * Whether a breakpoint reads these words otherwise than a script. Its `leader != down` compares a role, and its
+ * `new leader` is every election that is won, with or without a fault before.
+ */
+export const hasOwnReading = (words: Words): boolean =>
+  /^(not )*leader !?= (leader|down)$|(^| and | or )new leader($| and | or )/.test(phraseOf(words));
 
 export function readPhrase(typed: Words, context: PhraseContext): Trigger {
   const plain = readAlone(typed.map(({ text }) => text).join(' '), context.setup, readCondition);
-  if (plain.ok && !comparesLeaderRole(typed)) return conditionTrigger(plain.value, context.setup);
+  if (plain.ok && !hasOwnReading(typed)) return conditionTrigger(plain.value, context.setup);
   if (/^(bugs?|wrong( decision)?|mistake)$/.test(phraseOf(typed))) return { kind: 'wrong decision' };
   // In these conditions, a word such as `a` or `term` is a key or a value.
   if (/^(committed|value|answer) /.test(phraseOf(typed))) return conditionOf(typed, context);

@@ -93,6 +93,7 @@ describe('a typed condition', () => {
     ['the leader crashes', { kind: 'does', node: { kind: 'leaders' }, verb: 'crashes' }],
     ['any follower times out', { kind: 'does', node: { kind: 'followers' }, verb: 'times out' }],
     ['a server restarts', anyServer((name) => does(name, 'restarts'))],
+    ['new leader', anyServer((name) => does(name, 'becomes leader'))],
     ['a new leader is elected', anyServer((name) => does(name, 'becomes leader'))],
     ['a follower truncates its log', { kind: 'does', node: { kind: 'followers' }, verb: 'truncates' }],
     ['the term of n2 changes', changes('n2', 'currentTerm')],

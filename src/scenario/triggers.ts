@@ -5,7 +5,7 @@ import { readCondition } from './conditions.ts';
 import type { ScenarioError } from './errors.ts';
 import { readAlone } from './parse.ts';
 import { expectedKeywords, ParseError } from './reader.ts';
-import { comparesLeaderRole, type PhraseContext, readPhrase, type TriggerContext } from './triggerPhrases.ts';
+import { hasOwnReading, type PhraseContext, readPhrase, type TriggerContext } from './triggerPhrases.ts';
 import { conditionTrigger, listTriggerDraws } from './triggerSelectors.ts';
 import { endOf, errorAtWord, splitWords, type TypedWord, unexpectedWord } from './typedWords.ts';
 
@@ -28,7 +28,7 @@ export function parseTrigger(typed: string, context: TriggerContext): TriggerRes
   const words = splitWords(line);
   try {
     // A script simplifies `not no violation` to `violation`, which as a breakpoint would stop at every violation.
-    const isPlain = plain.ok && !comparesLeaderRole(words) && (words[0]?.key !== 'not' || plain.value.kind === 'not');
+    const isPlain = plain.ok && !hasOwnReading(words) && (words[0]?.key !== 'not' || plain.value.kind === 'not');
     const trigger = isPlain ? conditionTrigger(plain.value, setup) : readForEachServer(words, context);
     const [random] = listTriggerDraws(trigger);
     if (random) {
