@@ -23,6 +23,7 @@ it.each([
   ['call clients put x 1', 'call c1 put x 1'],
   ['stop the leader', 'stop "the leader"'],
   ['if leader majority { heal }', 'if leader n1, n2 { heal }  # was: leader majority'],
+  ['if count of any down = 0 { crash n3 }', null],
   ['note crash all followers', null],
   ['let old = leader; cut $old <> rest; link all loss 5%; partition majority | rest', null],
   ['expect value x=1 on majority', null],

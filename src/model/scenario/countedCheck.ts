@@ -68,8 +68,9 @@ export function readCountedCheck(condition: Condition): CountedCheck | null {
 export function listDraws(tree: unknown): Selector[] {
   if (typeof tree !== 'object' || tree === null) return [];
   const { kind, nodes } = tree as { kind?: string; nodes?: SelectorList };
-  // The size of a majority doesn't depend on the draw.
-  if (kind === 'count' && nodes?.length === 1 && nodes.every(isShare)) return [];
+  // How many are drawn doesn't depend on the draw.
+  const hasFixedSize = (one: Selector): boolean => isShare(one) || (one.kind === 'any' && !isDraw(one.of));
+  if (kind === 'count' && nodes?.length === 1 && nodes.every(hasFixedSize)) return [];
   const inner = Object.values(tree).flatMap(listDraws);
   return kind === 'any' || kind === 'majority' || kind === 'minority' ? [tree as Selector, ...inner] : inner;
 }
