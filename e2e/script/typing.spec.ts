@@ -101,6 +101,17 @@ test('every way into the script leads the letters there, and every way out makes
     bringSearch();
   });
 
+  await test.step('after a dialog or a panel’s size, only a letter brings the cursor back', async () => {
+    await button(page, 'Share this moment').click();
+    await button(page, 'Close').click();
+    await expect(button(page, 'Share this moment')).toBeFocused();
+    await expectTyping(page);
+    await button(page, 'Make the side column large').click();
+    await page.keyboard.press('Escape');
+    await expect(button(page, 'Make the side column large')).toBeVisible();
+    await textOf(page).press('End');
+  });
+
   await test.step('AltGr, a dead key and an input method find the text, but Ctrl doesn’t', async () => {
     const [ALT, CTRL] = [1, 2];
     for (const key of [

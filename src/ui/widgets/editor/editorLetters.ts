@@ -72,6 +72,8 @@ function resumeTyping(): void {
 function onClick({ target, detail }: MouseEvent): void {
   // A key or a screen reader clicks without a pointer.
   if (detail === 0) moveTo(placeOf(target));
+  // After these, the user has stopped typing, and Space and Escape are the page's.
+  else if ((target as Element).closest('dialog, [role=dialog], .pane-size')) isTyping = false;
   else if ((target as Element).closest('button, [role^=menuitem], .code-editor')) setTimeout(resumeTyping);
 }
 
@@ -106,7 +108,12 @@ addEventListener('keydown', leaveOnEscape);
 export const editorLetters = ViewPlugin.define(
   (editor) => {
     editors.add(editor);
-    return { destroy: () => editors.delete(editor) };
+    return {
+      destroy() {
+        editors.delete(editor);
+        isTyping = false;
+      },
+    };
   },
   { eventObservers: { focus: enter, input: enter } },
 );
