@@ -68,7 +68,7 @@ const ARTICLES = ['a', 'an', 'the', 'its'];
  * `new leader` is every election that is won, with or without a fault before.
  */
 export const hasOwnReading = (words: Words): boolean =>
-  /^(not )*leader !?= (leader|down)$|(^| and | or )new leader($| and | or )/.test(phraseOf(words));
+  /^(not )*leader !?= (leader|down)$|(^| and | or )(not )*new leader($| and | or )/.test(phraseOf(words));
 
 export function readPhrase(typed: Words, context: PhraseContext): Trigger {
   const plain = readAlone(typed.map(({ text }) => text).join(' '), context.setup, readCondition);
