@@ -226,3 +226,15 @@ it.each([
   // A word in GBK stays, as any word does.
   expect(filled('\xc3\xe2\xbf\xbc')).toBe(text('\xc3\xe2\xbf\xbc'));
 });
+
+it('finds a column and its maximum in a code page, and gives nobody another student’s grade', () => {
+  const read = (text: string) => readGradeSheet(Buffer.from(text, 'latin1')) as GradeSheet;
+  const book = read('Student,ID,\xdcbung 1 (1),\xdcbung 2 (2)\nPoints\xa0Possible,,"1\xa0000,00",3\nJo,11,,\n');
+  expect(pointsIn(columnNamed(book, 'Übung 1')?.maximum ?? '')).toBe(1000);
+  const sheet = read(
+    'Identifier,"Full name",Grade,"Maximum grade"\nParticipant 5,Ann A,,3\nParticipant 6,J\xf6rg M,,3\n',
+  );
+  const source = { file: 'Jörg M_5_assignsubmission_file/a.json' };
+  const grades = { tasks: [1, 2, 3], students: [{ source, name: '', score: 2, outOf: 3 }] } as unknown as Grades;
+  expect(fillSheet(sheet, sheet.columns[0] as GradeSheetColumn, grades).notes[0]?.message).toMatch(/another name/);
+});

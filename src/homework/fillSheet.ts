@@ -4,6 +4,7 @@ import { sentences } from '../wording/text/richText.ts';
 import type { GradedStudent, Grades } from './grade.ts';
 import { type GradeSheet, type GradeSheetColumn, maximumProblem, pointsIn } from './gradeSheet.ts';
 import { matchRows } from './matchRows.ts';
+import { isSameAsInSheet } from './sheetText.ts';
 
 export interface FilledSheet {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -28,7 +29,7 @@ const titleKey = (text: string): string =>
 /** Returns the one column with this title, with or without Canvas's `(id)`. Returns null if there are none or several. */
 export function columnNamed({ columns }: GradeSheet, name: string): GradeSheetColumn | null {
   const [first, second] = columns.filter(({ title }) =>
-    [title, title.replace(/\(\d+\)$/, '')].map(titleKey).includes(titleKey(name)),
+    [title, title.replace(/\(\d+\)$/, '')].some((one) => isSameAsInSheet(one, name, titleKey)),
   );
   return second ? null : (first ?? null);
 }

@@ -1,4 +1,5 @@
 // Recognises the sheet that a lecturer has exported: Canvas's gradebook (lib/gradebook_exporter.rb), or Moodle's grading
+// In a sheet that was saved in a code page, a non-breaking space is U+FFFD.
 // worksheet (mod/assign/gradingtable.php).
 import { type CsvDocument, readCsv } from '../files/csvDocument.ts';
 import { t } from '../translations/translate.ts';
@@ -36,7 +37,7 @@ export interface GradeSheet {
 export function pointsIn(cell: string): number {
   const digits = cell
     .replace(/[\uff0c-\uff19]/g, (wide) => wide.normalize('NFKC'))
-    .replace(/[.,\s](?=\d{3}[.,])/, '')
+    .replace(/[.,\s\ufffd](?=\d{3}[.,])/, '')
     .replace(',', '.');
   return /^\d+(\.\d+)?$/.test(digits) ? Number(digits) : Number.NaN;
 }
@@ -90,7 +91,7 @@ function canvasSheet(csv: CsvDocument): GradeSheet | null {
   );
   const titles = csv.rows[header];
   if (!titles) return null;
-  const maxima = csv.rows.find((cells) => indexOf(cells, /^Points\sPossible$/i) >= 0) ?? [];
+  const maxima = csv.rows.find((cells) => indexOf(cells, /^Points[\s\ufffd]Possible$/i) >= 0) ?? [];
   // Totals have “(read only)” for a maximum. One with a digit, such as 5E+01, is a number that can't be read.
   const open = titles
     .map((title, index) => ({ index, title, maximum: maxima[index] ?? '' }))
@@ -114,11 +115,11 @@ function moodleSheet(csv: CsvDocument): GradeSheet | null {
   const titles = csv.rows[header] ?? [];
   const idColumn = Math.max(0, indexOf(titles, /^Identifier$/i));
   const columnOf = (title: RegExp, otherwise: number) => (isEnglish(titles) ? indexOf(titles, title) : otherwise);
-  const listed = studentsBelow(csv, header, idColumn, idCell, [columnOf(/^Full\sname$/i, 1)]);
+  const listed = studentsBelow(csv, header, idColumn, idCell, [columnOf(/^Full[\s\ufffd]name$/i, 1)]);
   const [first = [], ...others] = listed.map(({ row }) => csv.rows[row] ?? []);
   const isSameForAll = (i: number) => others.every((cells) => cells[i] === first[i]);
   const maximum = columnOf(
-    /^Maximum\sgrade$/i,
+    /^Maximum[\s\ufffd]grade$/i,
     first.findLastIndex((cell, i) => pointsIn(cell) > 0 && isSameForAll(i)),
   );
   // A scale takes the maximum's place, with one item in each line.
@@ -133,7 +134,9 @@ function moodleSheet(csv: CsvDocument): GradeSheet | null {
   const points = maxima.find((cell) => pointsIn(cell) >= 0);
   const columns = [{ index, title: titles[index] ?? '', maximum: points ?? maxima[0] ?? '' }];
   // The state of a marking workflow can come between the maximum and the lock.
-  const locks = [1, 2].map((offset) => columnOf(/^Grade\scan\sbe\schanged$/i, maximum + offset));
+  const locks = [1, 2].map((offset) =>
+    columnOf(/^Grade[\s\ufffd]can[\s\ufffd]be[\s\ufffd]changed$/i, maximum + offset),
+  );
   const students = listed.map((one) => ({
     ...one,
     isLocked: locks.some((i) => NO.test(csv.rows[one.row]?.[i] ?? '')),

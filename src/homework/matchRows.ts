@@ -3,6 +3,7 @@ import { t } from '../translations/translate.ts';
 import { type Submitter, submitterOf } from './classFiles.ts';
 import type { GradedStudent } from './grade.ts';
 import type { GradeSheet, GradeSheetStudent } from './gradeSheet.ts';
+import { isSameAsInSheet } from './sheetText.ts';
 
 /** The rows, or the reason why there are none. */
 type Match = readonly GradeSheetStudent[] | string;
@@ -31,11 +32,9 @@ const asFolder = (name: string): string =>
     .replace(/[\s_]+/g, ' ')
     .trim();
 
-const blurred = (name: string): string => name.replace(/[^ -~]+/g, '\ufffd');
-
-/** In a sheet that was saved in a code page, only a name's ASCII letters can be compared, if it has any. */
+/** Both names are in the form of `asFolder`. */
 const isSameName = (inSheet: string, name: string): boolean =>
-  inSheet.includes('\ufffd') && /[a-z]/.test(inSheet) ? blurred(inSheet) === blurred(name) : inSheet === name;
+  inSheet === name || (inSheet.includes('\ufffd') && isSameAsInSheet(inSheet, name, asFolder));
 
 /** Returns a match for each file. */
 export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): Match[] {
@@ -60,8 +59,9 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     if (names.some((one) => prefixes.some((prefix) => isSameName(prefix + one, folder)))) return true;
     // A name can be spelled in another way. But the lecturer can also have deleted the column of groups.
     const typed = asFolder(typedName);
+    const isOtherTyped = typed !== '' && !isSameName(names[0] ?? '', typed);
     const isOfOther = students.some(
-      (other) => other.folder === folder || (typed !== '' && typed !== names[0] && other.folder === typed),
+      (other) => isSameName(other.folder, folder) || (isOtherTyped && isSameName(other.folder, typed)),
     );
     const hasNoSubmission = csv.rows[row]?.some((cell) => cell.startsWith('No submission'));
     return groupColumns.length === 0 && !isOfOther && !hasNoSubmission;
