@@ -238,3 +238,13 @@ it('finds a column and its maximum in a code page, and gives nobody another stud
   const grades = { tasks: [1, 2, 3], students: [{ source, name: '', score: 2, outOf: 3 }] } as unknown as Grades;
   expect(fillSheet(sheet, sheet.columns[0] as GradeSheetColumn, grades).notes[0]?.message).toMatch(/another name/);
 });
+
+it.each([
+  ['Lab 1\x962', 'Lab 1-2', true],
+  ['Lab 1\x962', 'Lab 12', false],
+  ['Raft \xd7\xf7\xd2\xb5\xd2\xbb', 'Raft 作业二', false],
+  ['Raft \xb8\xb8', 'Raft 选举', false],
+])('takes the column %s of a code page for “%s”: %s', (title, lesson, isTaken) => {
+  const sheet = readGradeSheet(Buffer.from(`Student,ID,${title} (1)\nJo,11,\n`, 'latin1')) as GradeSheet;
+  expect(obviousColumn(sheet, lesson) !== null).toBe(isTaken);
+});

@@ -29,7 +29,9 @@ const titleKey = (text: string): string =>
 /** Returns the one column with this title, with or without Canvas's `(id)`. Returns null if there are none or several. */
 export function columnNamed({ columns }: GradeSheet, name: string): GradeSheetColumn | null {
   const [first, second] = columns.filter(({ title }) =>
-    [title, title.replace(/\(\d+\)$/, '')].some((one) => isSameAsInSheet(one, name, titleKey)),
+    [title, title.replace(/\(\d+\)$/, '')].some(
+      (one) => titleKey(one) === titleKey(name) || isSameAsInSheet(one.trim(), name.normalize()),
+    ),
   );
   return second ? null : (first ?? null);
 }

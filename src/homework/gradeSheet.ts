@@ -1,6 +1,6 @@
 // Recognises the sheet that a lecturer has exported: Canvas's gradebook (lib/gradebook_exporter.rb), or Moodle's grading
-// In a sheet that was saved in a code page, a non-breaking space is U+FFFD.
 // worksheet (mod/assign/gradingtable.php).
+// In a sheet that was saved in a code page, a non-breaking space is U+FFFD.
 import { type CsvDocument, readCsv } from '../files/csvDocument.ts';
 import { t } from '../translations/translate.ts';
 import type { Platform } from './classFiles.ts';

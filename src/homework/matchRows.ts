@@ -32,10 +32,6 @@ const asFolder = (name: string): string =>
     .replace(/[\s_]+/g, ' ')
     .trim();
 
-/** Both names are in the form of `asFolder`. */
-const isSameName = (inSheet: string, name: string): boolean =>
-  inSheet === name || (inSheet.includes('\ufffd') && isSameAsInSheet(inSheet, name, asFolder));
-
 /** Returns a match for each file. */
 export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): Match[] {
   const { platform, csv, groupColumns } = sheet;
@@ -56,12 +52,12 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     // Older versions put the group before the name. With blind marking, the name is the identifier's word.
     const names = [name, csv.rows[row]?.[0]?.replace(/\d+$/, '') ?? ''].map(asFolder);
     const prefixes = ['', ...groupColumns.map((i) => `${asFolder(csv.rows[row]?.[i] ?? '')}-`)];
-    if (names.some((one) => prefixes.some((prefix) => isSameName(prefix + one, folder)))) return true;
+    if (names.some((one) => prefixes.some((prefix) => isSameAsInSheet(prefix + one, folder)))) return true;
     // A name can be spelled in another way. But the lecturer can also have deleted the column of groups.
     const typed = asFolder(typedName);
-    const isOtherTyped = typed !== '' && !isSameName(names[0] ?? '', typed);
+    const isOtherTyped = typed !== '' && !isSameAsInSheet(names[0] ?? '', typed);
     const isOfOther = students.some(
-      (other) => isSameName(other.folder, folder) || (isOtherTyped && isSameName(other.folder, typed)),
+      (other) => isSameAsInSheet(other.folder, folder) || (isOtherTyped && isSameAsInSheet(other.folder, typed)),
     );
     const hasNoSubmission = csv.rows[row]?.some((cell) => cell.startsWith('No submission'));
     return groupColumns.length === 0 && !isOfOther && !hasNoSubmission;

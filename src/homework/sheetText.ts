@@ -1,9 +1,9 @@
 // Compares a grade sheet's texts with others. If Excel has saved the sheet in a code page, its characters beyond ASCII are U+FFFD.
 
-const asciiPart = (text: string): string => text.normalize().replace(/[^ -~]/g, '');
+/** The letters and punctuation that take one byte in a code page for Latin letters. */
+const ONE_BYTE = /[\u00a0-\u024f\u2013-\u2026]/;
 
-/** Compares two texts by `keyOf`. If the sheet's has unknown characters among ASCII letters, only the rest counts. */
-export function isSameAsInSheet(inSheet: string, text: string, keyOf: (text: string) => string): boolean {
-  const isPartlyKnown = inSheet.includes('\ufffd') && /[a-z]/i.test(inSheet);
-  return isPartlyKnown ? keyOf(asciiPart(inSheet)) === keyOf(asciiPart(text)) : keyOf(inSheet) === keyOf(text);
-}
+/** Whether two texts are equal, if each U+FFFD in the sheet's stands for one such character. */
+export const isSameAsInSheet = (inSheet: string, text: string): boolean =>
+  inSheet.length === text.length &&
+  inSheet.split('').every((one, i) => one === text[i] || (one === '\ufffd' && ONE_BYTE.test(text.charAt(i))));
