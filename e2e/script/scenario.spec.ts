@@ -215,7 +215,7 @@ test('a file is opened, and a hopeless one is refused in words', async ({ playgr
     await (await chosen).setFiles(fileWith(content, name));
   };
   await open(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff, 0xfe]), 'picture.png');
-  await expect(page.getByText('picture.png, line 1: This isn’t plain text')).toBeVisible();
+  await expect(page.getByText('picture.png, line 1: This line has zero bytes')).toBeVisible();
   await open('raft 9');
   await expect(notes).toContainText(/format 9, which is newer/i);
   await open('raft 1\n# a comment\n'.padEnd(30_000_000, '# and on and on\n'));

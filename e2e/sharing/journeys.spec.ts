@@ -117,6 +117,8 @@ async function newUser(playground: Playground) {
     },
     async backWhilePresenting() {
       if (!isInPlay()) return;
+      // The check has opened the script, which would take the shortcut's letter.
+      await page.keyboard.press('Escape');
       await playground.presentInWindow();
       await expect(page.locator('html[data-presenting]')).toBeAttached();
       await go(-1);
