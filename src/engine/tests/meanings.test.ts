@@ -136,13 +136,14 @@ describe('with x on three of five servers', () => {
     ['answered any client', true],
     ['answered any 2 clients', false],
     ['answer any client = ok', true],
+    ['count of any 2 servers = 2', true],
   ])('%s is %s', (text, holds) => expect(judge(world, text).holds).toBe(holds));
 
   it('a failure names the servers that count', () => {
     expect(judge(world, 'value x=1 on 4')).toMatchObject({ mismatch: { nodes: ['n1', 'n2', 'n3'], wanted: 4 } });
   });
 
-  it.each(['leader majority', 'leader != any follower', 'value x=1 on minority', 'count of any 2 servers = 2'])(
+  it.each(['leader majority', 'leader != any follower', 'value x=1 on minority', 'count of n1, any 2 servers = 2'])(
     '%s is refused',
     (text) => expect(parseCondition(text, world.setup)).toMatchObject({ error: { code: 'random-check' } }),
   );
