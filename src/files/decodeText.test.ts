@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodingProblemText } from '../wording/problems/encoding.ts';
 import { createDecoder, decodeText } from './decodeText.ts';
@@ -62,4 +63,18 @@ describe('a file', () => {
       for (const other of others) expect(other).toEqual(whole);
     }
   });
+});
+
+it('gives back any text, in any supported encoding and in pieces of any size', () => {
+  const texts = fc.string({ unit: fc.constantFrom(...'a \né中😀\ufffd') });
+  const forms = fc.constantFrom([utf8, ''], [utf8, '\ufeff'], [little, '\ufeff'], [big, '\ufeff']);
+  const ends = fc.constantFrom('\n', '\r\n', '\r');
+  const isKept = fc.property(texts, forms, ends, fc.integer({ min: 1, max: 5 }), (text, [encode, mark], end, size) => {
+    const file = encode(mark + text.replaceAll('\n', end));
+    const decoder = createDecoder();
+    let read = '';
+    for (let at = 0; at < file.length; at += size) read += decoder.push(file.subarray(at, at + size));
+    expect([read + decoder.end(), decoder.problem()]).toEqual([text, null]);
+  });
+  fc.assert(isKept, { seed: 1, numRuns: 300 });
 });
