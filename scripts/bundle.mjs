@@ -15,7 +15,7 @@ export async function buildForNode(settings) {
     publicDir: false,
     logLevel: 'error',
     define: { PACKAGE_VERSION: JSON.stringify(version) },
-    build: { target: 'node20', minify: false },
+    build: { target: 'node26', minify: false },
   };
   return build(mergeConfig(shared, settings));
 }

@@ -62,18 +62,17 @@ function readJson(path) {
 }
 
 /**
- * The same range as `engines` in package.json. On any other Node, npm silently leaves out the binary of Vite's bundler.
+ * The same range as `engines` in package.json, about which npm only warns.
  * @type {(version: string) => boolean}
  */
 export function isSupportedNode(version) {
-  const [major, minor] = version.split('.').map(Number);
-  return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
+  return Number.parseInt(version, 10) >= 26;
 }
 
 function checkNode() {
   if (isSupportedNode(process.versions.node)) return;
   throw new SetupError(
-    `Raft Playground needs Node 22.12 or newer, or Node 20 from 20.19, and this is Node ${process.versions.node}.\n` +
+    `Raft Playground needs Node 26 or newer, and this is Node ${process.versions.node}.\n` +
       'Install a current one from https://nodejs.org, and run the command again.',
   );
 }

@@ -34,9 +34,8 @@ for (const [platforms, suite] of bySuite(['linux', 'win32'], (platform) => platf
     expect({ stdout: stdout.trim(), status }).toEqual({ stdout: '["one argument"]', status: 0 });
   });
 
-it('accepts the versions of Node that Vite accepts', () => {
-  const rangeOf = (folder) => JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8')).engines.node;
-  expect(rangeOf('.')).toBe(rangeOf('node_modules/vite'));
-  const versions = ['18.20.8', '20.18.3', '20.19.0', '21.7.3', '22.11.0', '22.12.0', '23.0.0', '26.1.0'];
-  expect(versions.filter(isSupportedNode)).toEqual(['20.19.0', '22.12.0', '23.0.0', '26.1.0']);
+it('accepts the versions of Node that package.json names', () => {
+  expect(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).engines.node).toBe('>=26');
+  const versions = ['9.11.2', '20.19.0', '25.9.0', '26.0.0', '27.1.0'];
+  expect(versions.filter(isSupportedNode)).toEqual(['26.0.0', '27.1.0']);
 });

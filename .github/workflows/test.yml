@@ -43,7 +43,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
@@ -53,7 +53,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ['20.19.0', latest]
+        node: ['26', latest]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -80,7 +80,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
       - uses: actions/setup-go@v6
         with:
           go-version: stable

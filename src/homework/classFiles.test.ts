@@ -34,8 +34,9 @@ it.each([0, 6] as const)('reads an archive of level %i, in which a bad file stop
 });
 
 it('reads the sizes and offsets of zip64', () => {
-  const plain = Buffer.from(zipSync({ a: [ADA, { extra: { 1: new Uint8Array(24) } }] }));
+  const plain = Buffer.from(zipSync({ a: [ADA, { extra: { 2: new Uint8Array(24) } }] }));
   const [entry, end] = [plain.indexOf('PK\x01\x02'), plain.length - 22];
+  plain.writeUInt16LE(1, entry + 47); // the id of zip64's extra field, which fflate refuses to write
   for (const [i, field] of [24, 20, 42].entries()) {
     plain.copy(plain, entry + 51 + 8 * i, entry + field, entry + field + 4);
     plain.writeUInt32LE(0xffffffff, entry + field);

@@ -34,7 +34,7 @@ beforeAll(async () => {
       ssr: 'src/worker/thread.ts',
       outDir: FOLDER,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { entryFileNames: 'thread.mjs', chunkFileNames: '[name]-[hash].mjs' } },
     },
   });

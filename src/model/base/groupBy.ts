@@ -1,4 +1,4 @@
-// Groups items by a key, like Map.groupBy, which Node 20 lacks.
+// Groups items by a key, like Map.groupBy, which Safari 17.0 lacks.
 
 export function addToListMap<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
   const list = lists.get(key);

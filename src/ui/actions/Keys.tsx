@@ -131,7 +131,7 @@ export default function Keys(): null {
         if (unavailable) announce(t`Not available: ${unavailable}`);
       };
     }
-    const handle = createKeybindingsHandler(bindings);
+    const handle = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
     const handleAlone = (press: KeyboardEvent) => {
       if (!isOnlyForPage(press)) return;
       handle(press);
