@@ -38,6 +38,11 @@ globalThis.RaftPlayground = {
 
     addEventListener('keydown', handleKey, true);
     addEventListener('message', handleMessage);
+    for (const type of ['paused', 'resumed'])
+      deck.on(type, () => {
+        for (const frame of framesIn(deck.getSlidesElement()))
+          if (joined.has(frame)) frame.postMessage({ raft: 'blank', isBlank: deck.isPaused() }, '*');
+      });
     // A hidden frame would keep the keys.
     deck.on('slidechanged', () => {
       if (!joined.has(document.activeElement?.contentWindow)) return;

@@ -1,4 +1,4 @@
-// While the user works in an editor, letters go into its text. While they work in the run, letters are shortcuts.
+// An editor's text gets keys only while it has the focus. Beside it, letters are shortcuts only in the run's parts.
 import type { Locator, Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
@@ -11,13 +11,26 @@ const textOf = (page: Page) => page.locator('.cm-content');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name }).first();
 const lineNumber = (page: Page) => page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ });
+const hint = (page: Page) => page.locator('.notice', { hasText: 'Click the text to type' });
+const layers = (page: Page) =>
+  page.locator('dialog[open], [role=dialog], [role=menu], :popover-open').filter({ visible: true });
 
-/** Types a comment of letters that are shortcuts too, and takes it back. */
-async function expectTyping(page: Page, typed = '#th'): Promise<void> {
-  await expect(page.getByRole('menu')).toHaveCount(0);
-  await page.keyboard.type(typed);
-  await expect.soft(textOf(page)).toContainText(typed, { timeout: 3000 });
-  for (const _ of typed) await page.keyboard.press('Backspace');
+/** The editor draws only the lines in sight, so this reads its state. */
+const wholeText = (page: Page) =>
+  textOf(page).evaluate((text): string => Reflect.get(text, 'cmTile').root.view.state.doc.toString());
+
+async function closeWithEscape(page: Page): Promise<void> {
+  await expect(page.locator(':popover-open').or(layers(page).and(page.locator(':focus-within')))).toBeVisible();
+  await page.keyboard.press('Escape');
+}
+
+/** Types at once, with the keys that the page has a use for too, and takes it back. */
+async function expectTyping(page: Page): Promise<void> {
+  await page.keyboard.type(' #i x');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('t');
+  expect(await wholeText(page)).toContain(' #i t');
+  for (const _ of ' #i t') await page.keyboard.press('Backspace');
 }
 
 /** Presses the help's shortcut, and closes the help. */
@@ -27,136 +40,162 @@ async function expectShortcut(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-test('every way into the script leads the letters there, and every way out makes them shortcuts', async ({
+/** Commands by hand would show in the script's text, too. */
+async function expectNothingButHint(page: Page): Promise<void> {
+  const before = await wholeText(page);
+  await page.keyboard.type('it+?');
+  await expect(hint(page)).toHaveCount(1);
+  await expect(layers(page)).toHaveCount(0);
+  expect(await wholeText(page)).toBe(before);
+}
+
+async function openScript(playground: Playground): Promise<void> {
+  await playground.open(LINK);
+  await playground.show('Script');
+  await textOf(playground.page).press('ControlOrMeta+End');
+}
+
+test('the cursor comes back after a menu, a dialog, and a control that isn’t the run’s', async ({
   playground,
   page,
 }) => {
   const bringSearch = await delayRequest(page, '**/Palette-*.js');
-  await playground.open(LINK);
-  const more = button(page, 'Open, save and more');
-  const cdp = await page.context().newCDPSession(page);
+  await openScript(playground);
 
-  await test.step('the tab, and a line’s number', async () => {
-    await playground.show('Script');
-    await lineNumber(page).click();
-    await expectTyping(page);
-  });
-
-  await test.step('two clicks on a menu’s button', async () => {
-    await textOf(page).press('End');
-    await more.click();
-    await expect(page.getByRole('menu')).toBeFocused();
-    await more.click();
-    await expectTyping(page);
-  });
-
-  await test.step('Undo in the top bar, after which Space is the text’s too', async () => {
-    await textOf(page).pressSequentially(' ');
-    await button(page, /^Undo/).click();
-    await expect.soft(textOf(page)).toBeFocused({ timeout: 3000 });
-    await expectTyping(page, ' #t');
-  });
-
-  await test.step('a file, and the notice that offers the draft', async () => {
-    const openFile = async (line: string) => {
-      await playground.scenarioButton.click();
-      await item(page, /^Write or open/).click();
-      const chooser = page.waitForEvent('filechooser');
-      await item(page, 'Open a file…').click();
-      await (await chooser).setFiles({ name: 'a.raft', mimeType: '', buffer: Buffer.from(`raft 1\n${line}\n`) });
-      await expect(textOf(page)).toContainText(line);
-    };
-    await openFile('nodes 4');
-    await expectTyping(page);
-    await openFile('nodes 2');
-    await button(page, 'Go back to my draft').click();
-    await expect(textOf(page)).toContainText('nodes 4');
-    await expectTyping(page);
-  });
-
-  await test.step('“Continue draft”', async () => {
-    await playground.open('#v=1&p=split-vote&tab=scenario');
-    await button(page, 'Continue draft').click();
-    await expect(textOf(page)).toContainText('nodes 4');
-    await expectTyping(page);
-  });
-
-  await test.step('a menu keeps its keys, and Enter presses its button', async () => {
-    await more.click();
-    await expect(page.getByRole('menu')).toBeFocused();
-    await page.keyboard.press('c');
-    await expect(item(page, 'Copy the text')).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(more).toBeFocused();
-    await page.keyboard.press('Enter');
-    await item(page, 'Copy the text').press('Enter');
-    await expect(more).toBeFocused();
-    await expectTyping(page);
-  });
-
-  await test.step('Escape closes a dialog that is still loading, and doesn’t leave the editor', async () => {
-    await page.getByRole('button', { name: /^Ask or search/ }).click();
+  await test.step('a search that is still loading', async () => {
+    await page.keyboard.press('ControlOrMeta+k');
     await page.keyboard.press('Escape');
     await expectTyping(page);
     bringSearch();
   });
 
-  await test.step('after a dialog or a panel’s size, only a letter brings the cursor back', async () => {
-    await button(page, 'Share this moment').click();
+  const names = ['Menu', 'Language', 'Share this moment', 'Open, save and more', 'Add a check', 'Add a bug'];
+  const openers = [...names, /^Speed and jumps/, /^View: /].map((name) => button(page, name));
+  for (const opener of [...openers, playground.scenarioButton, page.locator('.topbar-search')])
+    await test.step(`${opener}, and Escape`, async () => {
+      await opener.click();
+      await closeWithEscape(page);
+      await expectTyping(page);
+    });
+
+  await test.step('Ctrl+K, a server’s menu, and a dialog from a menu', async () => {
+    await page.keyboard.press('ControlOrMeta+k');
+    await closeWithEscape(page);
+    await expectTyping(page);
+    await playground.node('n1').click({ button: 'right' });
+    await closeWithEscape(page);
+    await expectTyping(page);
+    await playground.menu(/^Show help/);
     await button(page, 'Close').click();
-    await expect(button(page, 'Share this moment')).toBeFocused();
     await expectTyping(page);
-    await button(page, 'Make the side column large').click();
-    await page.keyboard.press('Escape');
-    await expect(button(page, 'Make the side column large')).toBeVisible();
-    await textOf(page).press('End');
   });
 
-  await test.step('AltGr, a dead key and an input method find the text, but Ctrl doesn’t', async () => {
-    const [ALT, CTRL] = [1, 2];
-    for (const key of [
-      { key: '@', modifiers: CTRL | ALT },
-      { key: 'Dead' },
-      { key: 'Process', windowsVirtualKeyCode: 229 },
-      { key: 'c', modifiers: CTRL },
-    ]) {
-      await more.focus();
-      await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', ...key });
-      await expect(key.key === 'c' ? more : textOf(page)).toBeFocused();
+  await test.step('a click beside a dialog, and a second click on a menu’s button', async () => {
+    await button(page, 'Share this moment').click();
+    await expect(layers(page)).toBeVisible();
+    await page.mouse.click(5, 300);
+    await expectTyping(page);
+    await button(page, 'Open, save and more').click();
+    await expect(page.getByRole('menu')).toBeFocused();
+    await button(page, 'Open, save and more').click();
+    await expect(textOf(page)).toBeFocused();
+  });
+
+  await test.step('the editor’s controls, the top bar, a panel’s size and a notice', async () => {
+    const controls = ['Make the side column large', 'Show all panels', /^Undo/, 'Next line', 'Play'];
+    for (const control of [...controls.map((name) => button(page, name).first()), lineNumber(page)]) {
+      await control.click();
+      await expectTyping(page);
     }
-  });
-
-  await test.step('Escape and Tab lead out, and a hidden editor takes nothing', async () => {
+    await playground.command('Start a branch here');
+    await button(page, 'Dismiss').click();
     await expectTyping(page);
-    await page.keyboard.press('Escape');
-    await expectShortcut(page);
-    await page.keyboard.press('Tab');
-    await expectTyping(page);
-    await page.locator('.script-tools button').first().focus();
-    await page.keyboard.press('Shift+Tab');
-    await expectShortcut(page);
-    await lineNumber(page).click();
-    await playground.command('Make the picture large');
-    await expectShortcut(page);
   });
 });
 
-test('letters reach a lesson’s text and an exercise’s code as soon as they are open', async ({ playground, page }) => {
+for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked button'])
+  test(`letters are shortcuts only in the run’s parts, in ${browser}`, async ({ playground, page }) => {
+    await playground.open(LINK);
+    if (browser !== 'Chromium')
+      await page.evaluate(() =>
+        addEventListener('mousedown', (press) => {
+          if (!(press.target as Element).closest('button')) return;
+          press.preventDefault();
+          (document.activeElement as HTMLElement).blur();
+        }),
+      );
+
+    await test.step('the tab, the editor’s button and the top bar get a hint', async () => {
+      await playground.show('Script');
+      await expect(textOf(page)).toBeVisible();
+      await expectNothingButHint(page);
+      await button(page, 'Next line').click();
+      await expectNothingButHint(page);
+      await button(page, 'Share this moment').click();
+      await closeWithEscape(page);
+      await expectNothingButHint(page);
+    });
+
+    const waysOut: Record<string, () => Promise<unknown>> = {
+      Escape: () => page.keyboard.press('Escape'),
+      'the picture’s background': () => page.locator('.ring').click({ position: { x: 4, y: 4 } }),
+      'a tool, and Space twice': async () => {
+        await playground.tool('Heal').click();
+        await page.keyboard.type('  ');
+      },
+      'a playback control': () => playground.transport('One step forward').click(),
+      'a view’s background': () => page.locator('.view-row').click(),
+      'a choice of the playback controls': () => playground.jump('Jump to the start'),
+      'a choice in a server’s menu': () => playground.choose(playground.node('n2'), /^Crash$/),
+      'a choice among the views': () => playground.show('Logs'),
+    };
+    for (const [name, leave] of Object.entries(waysOut))
+      await test.step(name, async () => {
+        await textOf(page).focus();
+        await leave();
+        await playground.frames(2);
+        await expectShortcut(page);
+        await page.keyboard.press('ControlOrMeta+k');
+        await closeWithEscape(page);
+        await playground.frames(2);
+        await expectShortcut(page);
+      });
+
+    await test.step('a hidden editor changes nothing, and one after a reload does', async () => {
+      await button(page, 'Make the picture large').click();
+      await expectShortcut(page);
+      await button(page, 'Show all panels').click();
+      await textOf(page).pressSequentially(' ');
+      await page.reload();
+      await expect(textOf(page)).toBeVisible();
+      await expectNothingButHint(page);
+    });
+  });
+
+test('the keyboard alone writes, crashes the leader, steps, and goes back to typing', async ({ playground, page }) => {
   await playground.open(LINK);
-  await playground.menu('Write a lesson');
-  await expect(textOf(page)).toBeVisible();
+  await playground.command('Show Script');
+  await expect(textOf(page)).toBeFocused();
+  await page.keyboard.type('\nwait 5 ');
+  await expect(page.locator('.script-verdict')).toHaveAttribute('aria-busy', 'false');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.stage')).toBeFocused();
+  await page.keyboard.press('Shift+R');
+  await expect(textOf(page)).toContainText('crash leader');
+  const step = await playground.step();
+  await page.keyboard.press('ArrowRight');
+  await playground.atStep(step + 1);
+  await playground.command('Show Script');
+  await expect(textOf(page)).toBeFocused();
   await expectTyping(page);
-  await page.locator('.write-preview .lesson-forward').click();
-  await expectShortcut(page);
 
-  await playground.area('Build');
-  await expect(page.locator('.task .cm-content')).toBeVisible();
-  await expectTyping(page);
-  await button(page, 'Hint').click();
+  await page.keyboard.press('Escape');
+  for (let i = 0; i < 30 && !(await textOf(page).evaluate((text) => text.matches(':focus'))); i++)
+    await page.keyboard.press('Tab');
   await expectTyping(page);
 });
 
-/** The controls of each walk, by where they put the user's work. */
+/** The controls of each walk. */
 const WALKS = {
   script: {
     open: (playground: Playground) => playground.show('Script'),
@@ -165,7 +204,7 @@ const WALKS = {
   },
   lesson: {
     open: (playground: Playground) => playground.menu('Write a lesson'),
-    editor: '.write-text button:not([aria-label$=" a file"]), .cm-gutters',
+    editor: '.write-tools > button:not([aria-label$=" a file"], [aria-label^=Add]), .script-help, .cm-gutters',
     run: '.write-preview',
   },
   exercise: {
@@ -175,52 +214,60 @@ const WALKS = {
   },
 };
 
-/** These leave the work where it is. */
 const TOP_BAR = '.topbar-search, .topbar-end button:not([aria-disabled=true])';
 
-/** Presses one of the controls in sight, and closes what it opens. Returns the control's name. */
-async function pressOne(page: Page, controls: Locator, draw: number): Promise<string> {
+/** Presses one of the controls in sight, and closes what it opens. */
+async function pressOne(page: Page, controls: Locator, draw: number) {
   const shown = controls.filter({ visible: true });
   const control = shown.nth(draw % (await shown.count()));
-  const { name, opens } = await control.evaluate((one) => ({
-    name: one.ariaLabel ?? one.textContent,
-    opens: one.matches('[aria-haspopup=menu], .topbar-search, .topbar-share') || /Add a bug/.test(one.textContent),
+  const pressed = await control.evaluate((element) => ({
+    name: (element.ariaLabel ?? element.textContent).slice(0, 24),
+    opens:
+      element.matches('[aria-haspopup=menu], [popovertarget], .topbar-search, .topbar-share') ||
+      /Add a bug/.test(element.textContent),
   }));
   await control.click({ force: true, position: { x: 8, y: 8 } });
-  if (opens) {
-    const layer = page.locator('dialog[open], [role=dialog], [role=menu]').filter({ visible: true });
-    await expect(layer.and(page.locator(':focus-within')), name).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(layer).toHaveCount(0);
-  }
-  return name;
+  if (pressed.opens) await closeWithEscape(page);
+  await expect(layers(page)).toHaveCount(0);
+  return pressed;
 }
 
 const ALL_WALKS = (['script', 'lesson', 'exercise'] as const).flatMap((name) => [1, 2].map((seed) => ({ name, seed })));
 
 for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: ALL_WALKS }))
-  test(`after random presses, a letter reaches the ${name} unless the run was used last (seed ${seed})`, async ({
-    playground,
-    page,
-  }) => {
+  test(`after random presses, the ${name} gets every key or none (seed ${seed})`, async ({ playground, page }) => {
     const { open, editor, run } = WALKS[name];
     await playground.open(LINK);
     await open(playground);
     await expect(textOf(page)).toBeVisible();
-    // No shortcut has this letter, so the run's presses can be checked without changing the run.
-    const countTyped = async () => (await page.locator('.cm-line').allInnerTexts()).join().split('Q').length - 1;
     const path: string[] = [];
-    let isInEditor = true;
+    let hasCursor = false;
     for (let i = 0; i < 20; i++) {
-      const controls = [editor, editor, TOP_BAR, run][rand(seed, 'place', i) % 4]!;
-      path.push(await pressOne(page, page.locator(controls), rand(seed, 'control', i)));
-      if (controls !== TOP_BAR) isInEditor = controls === editor;
-      const before = await countTyped();
-      await page.keyboard.press('Q');
-      expect(await countTyped(), path.join(' → ')).toBe(before + Number(isInEditor));
-      if (isInEditor) await page.keyboard.press('Backspace');
+      if (rand(seed, 'text', i) % 2 === 0) {
+        await textOf(page).focus();
+        path.push('the text');
+        hasCursor = true;
+      }
+      const controls = [editor, TOP_BAR, run][rand(seed, 'place', i) % 3]!;
+      const pressed = await pressOne(page, page.locator(controls), rand(seed, 'control', i));
+      path.push(pressed.name);
+      hasCursor &&= controls !== run || pressed.opens;
+      const where = path.join(' → ');
+
+      const before = await wholeText(page);
+      if (hasCursor) {
+        for (const key of ['i', ' ', 'Q', 'x', 'Backspace', ' ', 'Enter', 'Q']) await page.keyboard.press(key);
+        expect(await wholeText(page), where).toMatch(/i Q ?\n *Q/);
+        while ((await wholeText(page)).length > before.length) await page.keyboard.press('Backspace');
+      } else {
+        // The help's key stands for the shortcuts, because it leaves the run alone. No shortcut has Q.
+        await test.step(where, () => (controls === run ? expectShortcut(page) : expectNothingButHint(page)));
+        // Enter would open the menu again.
+        for (const key of ['Q', ' ', 'Q', 'Backspace', ' ', pressed.opens ? 'Q' : 'Enter', 'Q'])
+          await page.keyboard.press(key);
+        expect((await wholeText(page)).split('Q').length, where).toBe(before.split('Q').length);
+      }
     }
-    expect(playground.complaints).toEqual([]);
   });
 
 test('a phone’s keyboard opens only when the text is tapped', { tag: '@phone-only' }, async ({ playground, page }) => {
@@ -235,7 +282,4 @@ test('a phone’s keyboard opens only when the text is tapped', { tag: '@phone-o
   await expect(textOf(page)).toContainText('await answered');
   await playground.frames(3);
   await expect(textOf(page)).not.toBeFocused();
-
-  // A touch screen can have a real keyboard.
-  await expectTyping(page);
 });

@@ -7,7 +7,7 @@ import { decodeLink } from '../../src/links/link.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../src/scenario/forStudents.ts';
 import { LECTURE } from '../../src/ui/lessons/lecture.fixture.ts';
 import { isAboutMouse } from '../../src/ui/lessons/mouseHints.ts';
-import { expect, offeredLink, rewrite, test } from '../support/fixtures.ts';
+import { expect, offeredLink, playgroundOn, rewrite, test } from '../support/fixtures.ts';
 import { SCREENS as SIZES } from '../support/screens.ts';
 
 const linkTo = (text: string, stop = 1): string => `#v=1&stop=${stop}&t=${encodeURIComponent(text)}`;
@@ -178,6 +178,26 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
     await expect(slide).toHaveText('Before');
   });
 }
+
+test('a slide stands still while the deck is blank', async ({ page, baseURL }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openDeck(page, baseURL, '#v=1&q=split-brain');
+  const frame = page.frameLocator('iframe');
+  const position = () => frame.locator('input[type=range]').inputValue();
+  await expect(frame.locator('.stage')).toBeAttached();
+  await page.keyboard.press('PageDown');
+  await page.evaluate(() => frames[0]?.postMessage({ raft: 'play' }, '*'));
+  await expect.poll(position).not.toBe('0');
+  await page.keyboard.press('.');
+  let held = '';
+  await expect(async () => {
+    held = await position();
+    await playgroundOn(page).frames(60);
+    expect(await position()).toBe(held);
+  }).toPass();
+  await page.keyboard.press('.');
+  await expect.poll(position).not.toBe(held);
+});
 
 test('the keys of reveal.js go through the lesson and on, also after a click into it', async ({ page, baseURL }) => {
   await openDeck(page, baseURL, linkTo(LECTURE + FOR_LECTURE_LINE));

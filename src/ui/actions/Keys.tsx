@@ -2,7 +2,6 @@
 
 import { useEffect } from 'react';
 import { createKeybindingsHandler } from 'tinykeys';
-import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import { t } from '../../translations/translate.ts';
 import { announce } from '../announcer/announce.ts';
 import { pendingNavigation } from '../app/history/navigationQueue.ts';
@@ -10,16 +9,15 @@ import { session } from '../app/pageSession.ts';
 import { focusSource } from '../browser/focusSource.ts';
 import { isComposing } from '../browser/isComposing.ts';
 import { releaseFocus } from '../browser/keepFocus.ts';
-import { selectIsGraded } from '../lessons/lessonHelp.ts';
+import { focusPressedPart, isFocusAwayFromRun } from '../browser/runParts.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
+import { notify } from '../session/notices.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
-import { type PageState, pageStore } from '../store/store.ts';
+import { pageStore } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
-import { blankActionOf } from './blankKeys.ts';
-import { isCharacterKey } from './characterKeys.ts';
 import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
-import { ACTIONS, keyBindings } from './registry.ts';
+import { ACTIONS, actionOfKey } from './registry.ts';
 
 /** Elements that handle keys themselves while they have the focus. */
 const TEXT_INPUTS =
@@ -75,11 +73,22 @@ function isOnlyForPage(press: KeyboardEvent): boolean {
   );
 }
 
-/** A stray letter must not lead away from a question that counts. A goal is reached by acting. */
-function takesCharacterKey(action: Action, state: PageState): boolean {
-  if (!state.hasCharacterKeys) return false;
-  if (action.group === 'page' || selectArea(state) !== 'learn' || countStops(state.scenario.script) === 0) return true;
-  return !selectIsGraded(state) || (state.world !== null && isGoalOpen(state.world.director));
+/** Whether a letter, digit or sign may have been meant for an editor's text, and so must not be a shortcut. */
+function isStrayCharacter(press: KeyboardEvent): boolean {
+  if (!/^\S$/u.test(press.key) || press.ctrlKey || press.metaKey) return false;
+  return isFocusAwayFromRun() && isForPage(press);
+}
+
+function explainKeys(): void {
+  const title = pageStore.getState().hasCharacterKeys
+    ? t`Click the text to type, or the picture to use shortcuts`
+    : t`Click the text to type`;
+  notify(pageStore, {
+    tone: 'info',
+    title,
+    detail: t`Tab leads to the text, and Esc from there to the picture.`,
+    action: null,
+  });
 }
 
 /** The chain of actions that wait for the engine; null if no action is waiting. */
@@ -110,13 +119,16 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
 export default function Keys(): null {
   useEffect(() => cancelMenuOfUsedKey(), []);
   useEffect(() => {
+    addEventListener('pointerup', focusPressedPart, true);
+    return () => removeEventListener('pointerup', focusPressedPart, true);
+  }, []);
+  useEffect(() => {
     const bindings: Record<string, (press: KeyboardEvent) => void> = {};
     for (const key of ACTIONS.flatMap(({ keys = [] }) => keys)) {
       bindings[key] = (event) => {
         const state = pageStore.getState();
-        const action = blankActionOf(key, state) ?? keyBindings(selectArea(state)).get(key);
-        if (!action || (action.group !== 'page' && (!selectIsRunVisible(state) || state.isLoadingJob))) return;
-        if (isCharacterKey(key) && !takesCharacterKey(action, state)) return;
+        const action = actionOfKey(key, state);
+        if (!action || (action.group !== 'page' && state.isLoadingJob)) return;
         const isCombination = key.startsWith('$mod');
         if (isCombination ? isComposing(event) : !isForPage(event)) return;
         const target = targetOf(event);
@@ -131,7 +143,8 @@ export default function Keys(): null {
         if (unavailable) announce(t`Not available: ${unavailable}`);
       };
     }
-    const handle = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
+    const runShortcut = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
+    const handle = (press: KeyboardEvent): void => (isStrayCharacter(press) ? explainKeys() : runShortcut(press));
     const handleAlone = (press: KeyboardEvent) => {
       if (!isOnlyForPage(press)) return;
       handle(press);

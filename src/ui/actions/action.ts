@@ -20,6 +20,8 @@ export interface Action {
   readonly keys?: readonly string[];
   /** The page areas in which the shortcuts work and the palette lists the action. Default: all areas. */
   readonly areas?: readonly AreaId[];
+  /** Narrows `areas` to certain states. Either way, the action's keys go before those that work everywhere. */
+  readonly onlyIf?: (state: PageState) => boolean;
   /** The command palette doesn't list the action. Its shortcuts and buttons still work. */
   readonly isHidden?: true;
   /** The action depends on what earlier keys did, so its key waits for the engine's answers to them. */

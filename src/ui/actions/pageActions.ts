@@ -20,7 +20,7 @@ import {
 } from '../store/selectors.ts';
 import { type PageState, type PanelId, pageStore, type Theme } from '../store/store.ts';
 import { type TabId, VIEW_TABS, type ViewTab } from '../store/tabs.ts';
-import { chooseTab, enlargePanel, openDialog, setPresenting, setSelection } from '../store/view.ts';
+import { enlargePanel, openDialog, revealTab, setPresenting, setSelection, writeScript } from '../store/view.ts';
 import type { Action } from './action.ts';
 import { closeWhy, inspectSelection } from './inspect.ts';
 import { startBufferingKeys, takeBufferedKeys } from './pendingKeys.ts';
@@ -40,7 +40,7 @@ const TAB_ACTIONS = VIEW_TABS.filter((tab) => 'command' in tab).map(
       })
         ? null
         : t`this run has nothing to show there`,
-    run: () => chooseTab(id),
+    run: () => (id === 'scenario' ? writeScript() : revealTab(id)),
   }),
 );
 

@@ -1,18 +1,21 @@
 import { describe, expect, it, vi } from 'vitest';
-import { later } from '../../translations/translate.ts';
+import { FOR_LECTURE_LINE } from '../../scenario/forStudents.ts';
 import type { Session } from '../session/session.ts';
 import { AREA_IDS } from '../store/areas.ts';
 import { type PageState, pageStore } from '../store/store.ts';
 import { server, worldOf } from '../tests/sampleWorld.fixture.ts';
-import type { Action } from './action.ts';
-import { ACTIONS, actionsInArea, keyBindings, shortcutOf } from './registry.ts';
+import { ACTIONS, actionOfKey, shortcutOf } from './registry.ts';
+
+const START = pageStore.getInitialState();
+const PLAY: PageState = { ...START, screen: { kind: 'play' } };
+const LESSON: PageState = { ...START, screen: { kind: 'lesson' } };
 
 describe('the registry', () => {
   it('names every action once, and gives no key to two of them in the same areas', () => {
     const ids = ACTIONS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const area of AREA_IDS) {
-      const inArea = actionsInArea(area);
+      const inArea = ACTIONS.filter(({ areas, onlyIf }) => !onlyIf && (areas?.includes(area) ?? true));
       for (const same of [inArea.filter(({ areas }) => areas), inArea.filter(({ areas }) => !areas)]) {
         const keys = same.flatMap((action) => action.keys ?? []).map((key) => key.toLowerCase()); // as tinykeys compares them
         expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
@@ -21,9 +24,8 @@ describe('the registry', () => {
   });
 
   it('keeps the keys that users know from RaftScope', () => {
-    const keys = keyBindings('play');
-    for (const key of ['Space', '.', 'c', 'r', 't', 'a', 'b', 'f', '?']) expect([...keys.keys()]).toContain(key);
-    expect(keys.has('l')).toBe(false); // a stray letter must not replace the run
+    for (const key of ['Space', '.', 'c', 'r', 't', 'a', 'b', 'f', '?']) expect(actionOfKey(key, PLAY)).toBeDefined();
+    expect(actionOfKey('l', PLAY)).toBeUndefined(); // a stray letter must not replace the run
   });
 
   it('knows before anything is loaded whether an action is available, and if not, why', () => {
@@ -37,7 +39,7 @@ describe('the keys of a menu', () => {
   const press = (key: string, change: Partial<PageState>) => {
     const perform = vi.fn();
     const state = { ...pageStore.getInitialState(), world: worldOf([server('n1'), server('n2')]), ...change };
-    const action = keyBindings('play').get(key);
+    const action = actionOfKey(key, PLAY);
     const reason = action?.unavailable?.(state);
     action?.run({ perform } as unknown as Session, state);
     return [reason, ...perform.mock.calls.flat()];
@@ -55,29 +57,24 @@ describe('the keys of a menu', () => {
   });
 });
 
-describe('the keys of an area', () => {
-  const action = (id: string, keys: readonly string[], areas?: Action['areas']): Action => ({
-    id,
-    group: 'time',
-    label: later`Continue`,
-    keys,
-    run: () => {},
-    ...(areas && { areas }),
-  });
-  const next = action('continue', ['Space', 'Enter'], ['learn']);
-  const play = action('play', ['Space', '.']);
-
-  it.each([
-    ['before', [next, play]],
-    ['after', [play, next]],
-  ])('go before those that work everywhere, listed %s them', (_, actions) => {
-    expect([...keyBindings('learn', actions)].map(([key, { id }]) => `${key} ${id}`).toSorted()).toEqual([
-      '. play',
-      'Enter continue',
-      'Space continue',
-    ]);
-    expect([...keyBindings('play', actions).keys()]).toEqual(['Space', '.']);
-    expect([shortcutOf(play, 'learn', true, actions), shortcutOf(play, 'play', true, actions)]).toEqual(['.', 'Space']);
-    expect(shortcutOf(play, 'learn', false, actions)).toBeUndefined();
-  });
+it.each<[string, PageState, string, string | undefined]>([
+  ['Play', PLAY, 'play play play start-all', 'Space'],
+  ['a lesson', LESSON, 'continue-or-pause play play start-all', 'k'],
+  ['a lesson without single keys', { ...LESSON, hasCharacterKeys: false }, 'continue-or-pause - - -', undefined],
+  [
+    'a link for the lecture',
+    { ...LESSON, scenario: { ...START.scenario, source: `raft 1\n${FOR_LECTURE_LINE}` } },
+    'continue-or-pause play blank blank',
+    'k',
+  ],
+  [
+    'a presentation',
+    { ...START, screen: { kind: 'presentation', of: { kind: 'play' } } },
+    'continue-or-pause play blank blank',
+    'k',
+  ],
+  ['Build, which hides the run', { ...START, screen: { kind: 'build' } }, '- - - -', undefined],
+])('gives Space, K, the full stop and B their actions in %s', (_, state, actions, playKey) => {
+  expect(['Space', 'k', '.', 'b'].map((key) => actionOfKey(key, state)?.id ?? '-').join(' ')).toBe(actions);
+  expect(shortcutOf(ACTIONS.find(({ id }) => id === 'play')!, state)).toBe(playKey);
 });

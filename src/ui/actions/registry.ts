@@ -1,11 +1,14 @@
 // All actions in one list, and what each key does.
 
+import { countStops, isGoalOpen } from '../../model/scenario/director.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
-import type { AreaId } from '../store/areas.ts';
+import { selectIsGraded } from '../lessons/lessonHelp.ts';
+import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
 import type { PageState } from '../store/store.ts';
 import type { Action, ActionGroup, MenuSection } from './action.ts';
+import { BLANK_ACTION } from './blankScreen.ts';
 import { BREAKPOINT_ACTIONS } from './breakpointActions.ts';
-import { enabledKeys } from './characterKeys.ts';
+import { isCharacterKey } from './characterKeys.ts';
 import { CLIENT_ACTIONS } from './clientActions.ts';
 import { CLUSTER_ACTIONS, CLUSTER_MENU } from './clusterActions.ts';
 import { LESSON_ACTIONS } from './lessonActions.ts';
@@ -45,6 +48,7 @@ export const ACTIONS: readonly Action[] = [
   ...CLIENT_ACTIONS,
   ...SCENARIO_ACTIONS,
   ...PAGE_ACTIONS,
+  BLANK_ACTION,
 ];
 
 /** Turns the menu items that have shortcuts into keyboard actions. They are hidden, because the palette lists the menu. */
@@ -77,24 +81,35 @@ function withKeys(
   });
 }
 
-/** The actions of an area, and those that work everywhere. */
-export function actionsInArea(area: AreaId, actions = ACTIONS): readonly Action[] {
-  return actions.filter(({ areas }) => areas?.includes(area) ?? true);
+const isOffered = ({ areas, onlyIf }: Action, state: PageState): boolean =>
+  (areas?.includes(selectArea(state)) ?? true) && (onlyIf?.(state) ?? true);
+
+/** The actions that the page has in this state. */
+export const offeredActions = (state: PageState): readonly Action[] =>
+  ACTIONS.filter((action) => isOffered(action, state));
+
+const isGeneral = ({ areas, onlyIf }: Action): boolean => !areas && !onlyIf;
+
+/** The actions with a key, in the order in which they get it. */
+const KEYED_ACTIONS = ACTIONS.filter(({ keys }) => keys).toSorted(
+  (a, b) => Number(isGeneral(a)) - Number(isGeneral(b)),
+);
+
+/** A stray letter must not lead away from a question that counts. A goal is reached by acting. */
+function takesCharacterKey(action: Action, state: PageState): boolean {
+  if (!state.hasCharacterKeys) return false;
+  if (action.group === 'page' || selectArea(state) !== 'learn' || countStops(state.scenario.script) === 0) return true;
+  return !selectIsGraded(state) || (state.world !== null && isGoalOpen(state.world.director));
 }
 
-/** Maps each shortcut to its action in a page area. */
-export function keyBindings(area: AreaId, actions = ACTIONS): ReadonlyMap<string, Action> {
-  const ownLast = actionsInArea(area, actions).toSorted((a, b) => Number(Boolean(a.areas)) - Number(Boolean(b.areas)));
-  return new Map(ownLast.flatMap((action) => (action.keys ?? []).map((key) => [key, action])));
+/** Returns the action that a key runs in this state. The keyboard, the help, the search and the menus all ask here. */
+export function actionOfKey(key: string, state: PageState): Action | undefined {
+  const action = KEYED_ACTIONS.find((keyed) => keyed.keys?.includes(key) && isOffered(keyed, state));
+  if (!action || (action.group !== 'page' && !selectIsRunVisible(state))) return undefined;
+  return !isCharacterKey(key) || takesCharacterKey(action, state) ? action : undefined;
 }
 
-/** Returns an action's first shortcut that is turned on, and that no other action overrides in this page area. */
-export function shortcutOf(
-  { id, keys }: Pick<Action, 'id' | 'keys'>,
-  area: AreaId,
-  hasCharacterKeys: boolean,
-  actions = ACTIONS,
-): string | undefined {
-  const bindings = keyBindings(area, actions);
-  return enabledKeys({ keys }, { hasCharacterKeys }).find((key) => bindings.get(key)?.id === id);
+/** Returns the first of an action's keys that runs it in this state. */
+export function shortcutOf({ id, keys }: Pick<Action, 'id' | 'keys'>, state: PageState): string | undefined {
+  return keys?.find((key) => actionOfKey(key, state)?.id === id);
 }

@@ -35,7 +35,7 @@ export const PLAY_ACTION: Action = {
   id: 'play',
   group: 'time',
   label: later`Play or pause`,
-  keys: ['Space', '.'],
+  keys: ['Space', 'k', '.'],
   unavailable: whyNotLoaded,
   run: (session) => session.togglePlay(),
 };

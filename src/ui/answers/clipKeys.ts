@@ -6,6 +6,7 @@ import { clipPlayer } from './clipPlayer.ts';
 
 const KEYS: Readonly<Record<string, () => void>> = {
   ' ': clipPlayer.toggle,
+  k: clipPlayer.toggle,
   ArrowRight: clipPlayer.next,
   PageDown: clipPlayer.next,
   ArrowLeft: clipPlayer.back,
@@ -15,7 +16,8 @@ const KEYS: Readonly<Record<string, () => void>> = {
 function handle(press: KeyboardEvent): void {
   const { key, target, altKey, ctrlKey, metaKey } = press;
   const run = KEYS[key];
-  if (!run || altKey || ctrlKey || metaKey || pageStore.getState().dialog !== null) return;
+  const { dialog, isBlank, hasCharacterKeys } = pageStore.getState();
+  if (!run || altKey || ctrlKey || metaKey || dialog !== null || isBlank || (key === 'k' && !hasCharacterKeys)) return;
   const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
   if (isIn('input, [role=menu]') || (key === ' ' && focusSource() === 'key' && isIn('button'))) return;
   if (key.startsWith('Arrow') && focusSource() === 'key' && isIn('.lesson-dots')) return;

@@ -5,7 +5,7 @@ import type { FoundClip } from '../../model/scenario/clip.ts';
 import type { Cursor } from '../../model/scenario/scenario.ts';
 import { isCoveredByPoster } from '../firstVisit/poster.ts';
 import type { LessonSceneSpec } from '../lessons/sceneSpec.ts';
-import { createPageStore } from '../store/store.ts';
+import { createPageStore, pageStore } from '../store/store.ts';
 import { pictureOf } from './picture.ts';
 import {
   endOf,
@@ -63,7 +63,8 @@ function play(until?: number): void {
   let position = playback.position < end ? playback.position : 0;
   let lastAt: number | undefined;
   const frame = (now: number): void => {
-    if (!isCoveredByPoster()) position = Math.min(end, position + Math.min(now - (lastAt ?? now), MAX_FRAME_MS));
+    const isSeen = !isCoveredByPoster() && !pageStore.getState().isBlank;
+    if (isSeen) position = Math.min(end, position + Math.min(now - (lastAt ?? now), MAX_FRAME_MS));
     lastAt = now;
     frameHandle = position < end ? requestAnimationFrame(frame) : 0;
     show(playback, position, position < end);

@@ -1,6 +1,5 @@
 // Opens the lesson editor. The editor stays open while the current run is its preview; loading another run closes it.
 
-import { workIn } from '../browser/workplace.ts';
 import { ownRunOf, runBeforeEditor } from '../lessons/ownRun.ts';
 import { replaceLessonDraft } from '../store/saved/lessonDraft.ts';
 import { screenOfArea } from '../store/screen.ts';
@@ -12,7 +11,6 @@ import { session } from './pageSession.ts';
 export async function openLessonEditor(text?: string): Promise<void> {
   if (text !== undefined) replaceLessonDraft(text);
   setPresenting(false);
-  workIn('lesson');
   const state = pageStore.getState();
   if (!state.isPreview) {
     const isOffered =

@@ -13,7 +13,7 @@ type Trail = readonly { readonly element: Focusable; readonly index: number }[];
 const LAYERS = 'dialog, [role=dialog], [role=menu], [popover], [data-focus-layer]';
 
 /** The focus stays within such a part of the page. Its `data-focus-home` is preferred to controls that aren't near. */
-const PARTS = ['section', 'main', 'dialog', '[role=tabpanel]', '.page'].join();
+const PARTS = ['section', 'main', 'dialog', '[role=tabpanel]', '.tool-row', '.page'].join();
 
 /** No fields, because they open a phone's keyboard and swallow shortcuts. */
 const CONTROLS = 'button:not([tabindex="-1"]), a[href], summary, [role=gridcell], [tabindex="0"]';
@@ -53,8 +53,10 @@ export function restFocusOn(part: Focusable | null): boolean {
   const isFocusable = part.hasAttribute('tabindex');
   if (!isFocusable) part.tabIndex = -1;
   part.dataset.focusRest = '';
-  const restore = (): void => {
+  const restore = (blur?: Event): void => {
     if (document.activeElement === part) return; // only the window has lost the focus
+    const next = (blur as FocusEvent | undefined)?.relatedTarget;
+    if (next instanceof Element && next.closest('dialog, [role=menu], .stand-in-field')) return; // they give it back
     if (!isFocusable) part.removeAttribute('tabindex');
     delete part.dataset.focusRest;
     part.removeEventListener('blur', restore);

@@ -9,17 +9,12 @@ import { selectShared } from '../store/shared.ts';
 import { type PageState, usePage } from '../store/store.ts';
 import { selectIsStoryCovered } from '../store/storyPlace.ts';
 import { sideTabs, type TabId } from '../store/tabs.ts';
-import { openTab, workInTab } from '../store/view.ts';
+import { openTab } from '../store/view.ts';
 import { Tabs } from '../widgets/Tabs.tsx';
 import { Pane, ProblemPanel, VIEWS } from './Panes.tsx';
 
 const selectHasSelection = ({ selection }: PageState): boolean => selection !== null;
 const selectSideTab = ({ sideTab }: PageState): TabId => sideTab;
-
-function pickTab(tab: TabId): void {
-  workInTab(tab);
-  openTab(tab);
-}
 
 export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
   const hasSelection = usePage(selectHasSelection);
@@ -58,7 +53,7 @@ export function SideColumn({ foot }: { readonly foot: ReactNode }): ReactNode {
           {hasProblem && <ProblemPanel />}
           {!hasProblem && isStepOpen && <Step isHidden={hasSelection} />}
           {!hasProblem && open && (
-            <Tabs name={t`The side column`} tabs={tabs} open={open.id} isCovered={isStoryCovered} onOpen={pickTab}>
+            <Tabs name={t`The side column`} tabs={tabs} open={open.id} isCovered={isStoryCovered} onOpen={openTab}>
               <div className="panel" data-side-view={inEnglish(() => t(open.label))}>
                 <ViewSlot name={t`The view "${t(open.label)}"`} view={VIEWS[open.id]} />
               </div>

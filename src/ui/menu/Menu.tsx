@@ -18,11 +18,12 @@ import { printCommand } from '../../scenario/printCommand.ts';
 import { t } from '../../translations/translate.ts';
 import { messageTypeName } from '../../wording/text/message.ts';
 import { runAction } from '../actions/action.ts';
+import { BLANK_ACTION, selectHasRemote } from '../actions/blankScreen.ts';
 import { messageBreakpoint, toggleBreakpoint } from '../actions/breakpoints.ts';
 import { ADD_SERVER_ACTION } from '../actions/memberActions.ts';
 import { findMessageInFlight } from '../actions/networkActions.ts';
 import { takeBufferedKeys } from '../actions/pendingKeys.ts';
-import { shortcutOf } from '../actions/registry.ts';
+import { actionOfKey, shortcutOf } from '../actions/registry.ts';
 import { shortcutText } from '../actions/shortcutText.ts';
 import {
   contextMenuFor,
@@ -35,13 +36,7 @@ import {
 import { session } from '../app/pageSession.ts';
 import { useMedia } from '../browser/useMedia.ts';
 import { aboutExpecting, expectKey, selectCanExpect } from '../script/expectValue.ts';
-import {
-  selectArea,
-  selectHasCharacterKeys,
-  selectIsPresenting,
-  selectIsRecording,
-  selectWorld,
-} from '../store/selectors.ts';
+import { selectArea, selectIsPresenting, selectIsRecording, selectWorld } from '../store/selectors.ts';
 import { type PageState, pageStore, type Selection, usePage } from '../store/store.ts';
 import { setSelection } from '../store/view.ts';
 import { upToWidth } from '../theme/sizes.ts';
@@ -198,14 +193,16 @@ export function Menu({ target, x, y, close }: Props) {
     else item.run?.();
   };
 
-  /** Handles Escape, Tab and item shortcuts. They close the menu immediately, so that the page gets the next key. */
+  /** Escape, Tab, an item's key and a remote control close the menu immediately, so that the page gets the next key. */
   const onKeyDown = (press: ReactKeyboardEvent) => {
-    const byKey = pageStore.getState().hasCharacterKeys && items.find((item) => isKeyOf(press, item));
-    if (!byKey && press.key !== 'Escape' && press.key !== 'Tab') return;
+    const byKey = items.find((item) => isKeyOf(press, item));
+    const isRemote = isRemoteKey(press);
+    if (!byKey && !isRemote && press.key !== 'Escape' && press.key !== 'Tab') return;
     press.preventDefault();
     press.stopPropagation();
     if (byKey) run(byKey);
     else close(true);
+    if (isRemote) dispatchEvent(new KeyboardEvent('keydown', press.nativeEvent));
   };
 
   return (
@@ -285,15 +282,25 @@ function Footer({ item }: { readonly item: MenuEntry | undefined }) {
 }
 
 /** Whether the pressed key is the item's shortcut. `Shift+X` matches the capital letter. */
-const isKeyOf = ({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, { keys }: MenuEntry): boolean =>
-  key.length === 1 && !ctrlKey && !metaKey && !altKey && keys.some((one) => letterOf(one) === key);
+function isKeyOf({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, item: MenuEntry): boolean {
+  const shortcut = shortcutOf(item, pageStore.getState());
+  return key.length === 1 && !ctrlKey && !metaKey && !altKey && shortcut !== undefined && letterOf(shortcut) === key;
+}
+
+/** Whether the key comes from a remote control. Away from a lecture, the arrows may be meant for the menu. */
+function isRemoteKey({ key }: ReactKeyboardEvent): boolean {
+  const state = pageStore.getState();
+  const action = actionOfKey(key, state);
+  if (action?.group !== 'lesson') return action === BLANK_ACTION;
+  return key.startsWith('Page') || (key.startsWith('Arrow') && selectHasRemote(state));
+}
 
 const letterOf = (key: string) => (key.startsWith('Shift+') ? key.slice(6).toUpperCase() : key);
 
 const itemId = ({ id }: Pick<MenuEntry, 'id'>) => `menu-item-${id}`;
 
 function ItemLine({ item, onRun }: { readonly item: MenuEntry; readonly onRun: (click: ReactMouseEvent) => void }) {
-  const key = shortcutOf(item, usePage(selectArea), usePage(selectHasCharacterKeys));
+  const key = usePage((state) => shortcutOf(item, state));
   return (
     <MenuItem
       id={itemId(item)}

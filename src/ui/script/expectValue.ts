@@ -10,7 +10,7 @@ import { selectIsSourceHidden } from '../lessons/hiddenSource.ts';
 import { commandIgnoredNotice, notify } from '../session/notices.ts';
 import { selectArea, selectIsPresenting, selectSelectedNode } from '../store/selectors.ts';
 import { type PageState, pageStore } from '../store/store.ts';
-import { chooseTab, setSelection } from '../store/view.ts';
+import { revealTab, setSelection } from '../store/view.ts';
 import { valueExpectation } from './expectations.ts';
 
 export const selectCanExpect = (state: PageState): boolean =>
@@ -49,7 +49,7 @@ export async function expectValue(
     );
   }
   setSelection(null);
-  chooseTab('scenario');
+  revealTab('scenario');
   await session.annotate({ do: 'expect', condition });
 }
 

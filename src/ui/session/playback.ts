@@ -66,7 +66,7 @@ export function createPlayback(
       const pace = world && selectIsLesson(getState()) ? lessonPace(world, shownAt) : playPace(getState());
       return { shownAt, nextAt, speed: speed * pace };
     },
-    isIdle: remote.isIdle,
+    mayAdvance: () => remote.isIdle() && !getState().isBlank,
     show: (shownAt) => setState({ shownAt }),
     runTo: (instant) => (leg ? playLeg(leg, instant) : playTo(instant)),
   });

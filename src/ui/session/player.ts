@@ -50,8 +50,8 @@ export interface Player {
  */
 export function createPlayer(page: {
   head(): Playhead;
-  /** Whether the engine has no pending request. */
-  isIdle(): boolean;
+  /** False while the engine has a pending request, or the screen is blank. */
+  mayAdvance(): boolean;
   /** Shows a virtual time that needs no new step. */
   show(shownAt: number): void;
   /** Runs the engine to a virtual time. Resolves when that time is shown. */
@@ -65,7 +65,7 @@ export function createPlayer(page: {
     handle = requestAnimationFrame(frame);
     const wallMs = now - last;
     last = now;
-    if (isRunning || !page.isIdle()) return;
+    if (isRunning || !page.mayAdvance()) return;
     const { shownAt, needsEngine } = advancePlayhead(page.head(), wallMs);
     if (!needsEngine) return page.show(shownAt);
     isRunning = true;

@@ -134,7 +134,7 @@ export function createComparison(speed: () => number): RunComparison {
       speed: speed(),
       nextAt: Math.min(...runs.map((run) => run.store.getState().nextAt)),
     }),
-    isIdle: () => runs.every(({ remote }) => remote.isIdle()),
+    mayAdvance: () => runs.every(({ remote }) => remote.isIdle()),
     show(instant) {
       for (const run of runs) run.store.setState({ shownAt: instant });
       if (instant >= store.getState().end) pause();

@@ -251,6 +251,8 @@ export interface PageState extends RunStory {
   readonly notices: readonly Notice[];
   readonly fault: FatalError | null;
   readonly dialog: DialogId | null;
+  /** Whether a lecturer has blanked the screen. Playback then stands still, although `playing` stays true. */
+  readonly isBlank: boolean;
   readonly sought: Sought | null;
   /** The open context menu, set by `openMenu`. */
   readonly contextMenu: ReactNode;
@@ -331,6 +333,7 @@ export const createPageStore = () =>
         notices: [],
         fault: null,
         dialog: null,
+        isBlank: false,
         sought: null,
         contextMenu: null,
         linkWithCode: null,

@@ -2,7 +2,6 @@
 
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { matchesMedia, ONE_PANEL_QUERY } from '../browser/useMedia.ts';
-import { workIn } from '../browser/workplace.ts';
 import type { AreaId } from './areas.ts';
 import { selectHasProblem } from './problem.ts';
 import { savePresentedArea } from './saved/storage.ts';
@@ -108,14 +107,6 @@ export function revealTab(tab: TabId): void {
   openTab(tab);
 }
 
-/** Reveals a tab that the user has asked for by name. */
-export function chooseTab(tab: TabId): void {
-  workInTab(tab);
-  revealTab(tab);
-}
-
-export const workInTab = (tab: TabId): void => workIn(tab === 'scenario' ? 'script' : 'run');
-
 function screenWithTab(state: PageState, tab: TabId): Screen {
   const isSheetOpen = selectIsSheetOpen(state);
   if (isSheetOpen && state.world === null) return state.screen;
@@ -149,7 +140,6 @@ export function enlargePanel(panel: PanelId | null): void {
 
 /** Opens a text in the editor, as another scenario. It runs if it has no errors. */
 export function editDraft(draft: string): void {
-  workIn('script');
   pageStore.setState((state) => ({
     draft,
     texts: nextHistory(state.texts, { versions: [{ text: draft }], typed: draft }),
@@ -159,12 +149,12 @@ export function editDraft(draft: string): void {
 
 /** Opens the Script tab, with the cursor in its text unless a finger has asked for it. */
 export function writeScript(): void {
-  chooseTab('scenario');
+  revealTab('scenario');
   pageStore.setState({ sought: { script: 'text' } });
 }
 
 /** Opens the Script tab, and its menu for starting a new script or opening a file. */
 export function openScriptMenu(): void {
-  chooseTab('scenario');
+  revealTab('scenario');
   pageStore.setState({ sought: { script: 'menu' } });
 }

@@ -31,9 +31,10 @@ export const EmbedCommand = v.variant('raft', [
   v.object({ raft: v.literal('seek'), step: integerUpTo(MAX_LINK_STEPS) }),
   v.object({ raft: v.literal('seek'), time: integerUpTo(1_000_000_000) }),
   v.object({ raft: v.literal('deck') }),
+  v.object({ raft: v.literal('blank'), isBlank: v.boolean() }),
   v.object({ raft: v.literal('open'), link: v.string() }),
 ]);
-type EmbedCommand = Exclude<v.InferOutput<typeof EmbedCommand>, { raft: 'deck' }>;
+type EmbedCommand = Exclude<v.InferOutput<typeof EmbedCommand>, { raft: 'deck' | 'blank' }>;
 
 /** The messages sent to the parent page. Programs read them, so they are never translated. */
 export type EmbedEvent =
@@ -68,7 +69,8 @@ function receive(command: v.InferOutput<typeof EmbedCommand>): void {
     lastInDeck ??= Promise.resolve();
     document.documentElement.toggleAttribute('data-in-deck', true);
     post({ raft: 'deck' });
-  } else if (lastInDeck && (raft === 'next' || raft === 'back')) {
+  } else if (command.raft === 'blank') pageStore.setState({ isBlank: command.isBlank });
+  else if (lastInDeck && (raft === 'next' || raft === 'back')) {
     // A second press waits for the first, or it could run past the end into another lesson.
     const press = async (): Promise<void> => {
       await session.settled();

@@ -12,7 +12,6 @@ import { usePageTitle } from '../../announcer/pageTitle.ts';
 import { urlWithFragment } from '../../app/permalink.ts';
 import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { useScrollToNewest } from '../../browser/useScrollToNewest.ts';
-import { workIn } from '../../browser/workplace.ts';
 import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
@@ -65,7 +64,7 @@ function Exercises() {
     if (uncheckedCode !== '') checkPassedRules();
   }, [uncheckedCode]);
   return (
-    <nav className="exercises" aria-label={t`Exercises`} data-workplace="exercise">
+    <nav className="exercises" aria-label={t`Exercises`}>
       <h2>{t`Write your own Raft`}</h2>
       <p className="faint">
         {unchecked.length > lost
@@ -126,7 +125,6 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
   const { rule, text, parameters } = exercise;
   const title = t(OWN_RULE_TITLES[rule]);
   usePageTitle(title);
-  useEffect(() => workIn('exercise'), []);
   const code = useExerciseWork((work) => work.code)[rule] ?? '';
   const tested = useExerciseWork((work) => work.verdict);
   const hasTick = useExerciseWork((work) => isFinished(work, rule));
@@ -142,7 +140,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
     [verdict],
   );
   return (
-    <section className="task" aria-label={t`Exercise`} data-workplace="exercise">
+    <section className="task" aria-label={t`Exercise`} data-editor>
       <h2>{title}</h2>
       <p className="task-text">{t(text)}</p>
       <dl className="task-gets">

@@ -98,7 +98,6 @@ export default function PlayScript(): ReactNode {
       F9: toggleLineBreakpoint,
       F8: () => runToBreakpoint(true),
       'Shift-F8': () => runToBreakpoint(false),
-      Escape: () => nextButton.current?.focus(),
     };
     return [
       breakpointGutter(toggleLineBreakpoint),
@@ -119,7 +118,7 @@ export default function PlayScript(): ReactNode {
   const hasDetailsAbove = usePage(selectHasDetailsAbove);
   const cannotStep = check !== null && check.kind !== 'ran';
   return (
-    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-workplace="script">
+    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-editor>
       <OtherDraft />
       <ScriptEditor
         field={field}

@@ -24,5 +24,5 @@ export default function ScenarioTab(): ReactNode {
         <TextButton onClick={() => void openDefaultRun('play').then(writeScript)}>{t`New cluster`}</TextButton>
       </p>
     );
-  return isLoaded && <PlayScript />;
+  return isLoaded && <PlayScript fallback={<div data-editor />} />;
 }

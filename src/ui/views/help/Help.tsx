@@ -3,12 +3,11 @@
 import { version } from '../../../../package.json';
 import { later, t } from '../../../translations/translate.ts';
 import type { ActionGroup } from '../../actions/action.ts';
-import { ACTION_GROUP_TITLES, actionsInArea, shortcutOf } from '../../actions/registry.ts';
+import { ACTION_GROUP_TITLES, ACTIONS, shortcutOf } from '../../actions/registry.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { openArea } from '../../app/areas.ts';
-import type { AreaId } from '../../store/areas.ts';
-import { selectArea, selectHasCharacterKeys } from '../../store/selectors.ts';
-import { pageStore, usePage } from '../../store/store.ts';
+import { selectHasCharacterKeys } from '../../store/selectors.ts';
+import { type PageState, pageStore, usePage } from '../../store/store.ts';
 import { openDialog, writeScript } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
@@ -75,7 +74,7 @@ export default function Help() {
               <span>{t`Use single-key shortcuts, such as W and ?`}</span>
             </label>
           </section>
-          {[...keysIn(usePage(selectArea), hasCharacterKeys)].map(([group, rows]) => (
+          {[...keysIn(pageStore.getState())].map(([group, rows]) => (
             <section key={group} className="help-keyboard">
               <h3 className="heading">{t(ACTION_GROUP_TITLES[group])}</h3>
               <dl className="help-keys">
@@ -101,10 +100,10 @@ function writeScenario(): void {
   void openArea('play').then(writeScript);
 }
 
-function keysIn(area: AreaId, hasCharacterKeys: boolean) {
+function keysIn(state: PageState) {
   const groups = new Map<ActionGroup, { readonly key: string; readonly label: string }[]>();
-  for (const action of actionsInArea(area)) {
-    const key = shortcutOf(action, area, hasCharacterKeys);
+  for (const action of ACTIONS) {
+    const key = shortcutOf(action, state);
     if (key !== undefined)
       groups.set(action.group, [...(groups.get(action.group) ?? []), { key, label: t(action.label) }]);
   }

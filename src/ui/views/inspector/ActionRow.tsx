@@ -14,7 +14,7 @@ import {
 } from '../../actions/targets.ts';
 import { session } from '../../app/pageSession.ts';
 import { showMenu } from '../../menu/showMenu.ts';
-import { selectArea, selectHasCharacterKeys, selectIsRecording, selectWorld } from '../../store/selectors.ts';
+import { selectIsRecording, selectWorld } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useThrottled } from '../../store/throttle.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -52,7 +52,7 @@ export function ActionRow({ target, ids }: { readonly target: MenuTarget; readon
 function TargetButton(props: { readonly action: OfferedAction; readonly onClick: () => void }) {
   const { action, onClick } = props;
   const { label, about, unavailable, command } = action;
-  const key = shortcutOf(action, usePage(selectArea), usePage(selectHasCharacterKeys));
+  const key = usePage((state) => shortcutOf(action, state));
   return (
     <Button
       className="small"

@@ -15,7 +15,7 @@ import { revealStep } from '../../session/revealStep.ts';
 import { selectHasProblem } from '../../store/problem.ts';
 import { selectHasPanels } from '../../store/selectors.ts';
 import { type PageState, pageStore, usePage } from '../../store/store.ts';
-import { chooseTab, setSelection } from '../../store/view.ts';
+import { revealTab, setSelection } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 
 /** A jump would pass the stops of a lesson, question or puzzle, and give their answers away. */
@@ -102,7 +102,7 @@ export async function focusMessageEnd(end: MessageEndName): Promise<void> {
 async function showStep(): Promise<void> {
   setSelection(null);
   // On a phone, and beside a recording's findings, the step is one of the views.
-  if (matchesMedia(ONE_PANEL_QUERY) || selectHasProblem(pageStore.getState())) chooseTab('step');
+  if (matchesMedia(ONE_PANEL_QUERY) || selectHasProblem(pageStore.getState())) revealTab('step');
   else revealStep();
   await waitForViews();
   restFocusOn(document.querySelector<HTMLElement>('.step-panel'));

@@ -6,7 +6,7 @@ import { LANGUAGES, languageName } from '../../../translations/languages.ts';
 import { currentLanguage, inEnglish, t } from '../../../translations/translate.ts';
 import { SETUP_OPTION_TEXTS, type SetupOptionText } from '../../../wording/scenario/setupOptions.ts';
 import { type Action, runAction } from '../../actions/action.ts';
-import { ACTION_GROUP_TITLES, actionsInArea, shortcutOf } from '../../actions/registry.ts';
+import { ACTION_GROUP_TITLES, offeredActions, shortcutOf } from '../../actions/registry.ts';
 import { contextMenuFor, type MenuTarget, targetName } from '../../actions/targets.ts';
 import { openArea } from '../../app/areas.ts';
 import { chooseLanguage } from '../../app/language.ts';
@@ -59,7 +59,7 @@ function targetResults(state: PageState): Result[] {
           id: `${target.kind === 'group' ? target.group : target.kind}-${action.id}`,
           kind: targetName(target),
           label: action.fullLabel,
-          key: shortcutOf(action, selectArea(state), state.hasCharacterKeys),
+          key: shortcutOf(action, state),
           unavailable: action.unavailable,
           run: () => void session.perform(action.command),
         }),
@@ -79,13 +79,13 @@ async function runInSight(action: Action): Promise<void> {
 }
 
 function pageResults(state: PageState): ActionResult[] {
-  return actionsInArea(selectArea(state))
+  return offeredActions(state)
     .filter(({ isHidden }) => !isHidden)
     .map((action) => ({
       id: action.id,
       kind: t(ACTION_GROUP_TITLES[action.group]),
       label: t(action.label),
-      key: shortcutOf(action, selectArea(state), state.hasCharacterKeys),
+      key: shortcutOf(action, state),
       unavailable: action.unavailable?.(state) ?? null,
       run: () => void runInSight(action),
     }));

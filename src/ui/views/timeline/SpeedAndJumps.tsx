@@ -5,7 +5,7 @@ import { t } from '../../../translations/translate.ts';
 import { ActionButton } from '../../actions/ActionButton.tsx';
 import type { Action } from '../../actions/action.ts';
 import { BREAKPOINTS_ACTION } from '../../actions/breakpointActions.ts';
-import { enabledKeys } from '../../actions/characterKeys.ts';
+import { shortcutOf } from '../../actions/registry.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { JUMP_TO_START_ACTION, NEXT_KEY_EVENT_ACTION } from '../../actions/timeActions.ts';
 import { session } from '../../app/pageSession.ts';
@@ -91,6 +91,6 @@ function formatMs(ms: number): string {
 }
 
 function Shortcut({ action }: { readonly action: Action }): ReactNode {
-  const key = usePage((state) => enabledKeys(action, state)[0]);
+  const key = usePage((state) => shortcutOf(action, state));
   return key && <kbd>{shortcutText(key)}</kbd>;
 }

@@ -59,6 +59,7 @@ export default function ClusterToolbar() {
       <ToolButton
         label={t`Add a bug`}
         about={t`Replace a rule by a well-known mistake`}
+        opens="dialog"
         run={() => runAction(ADD_BUG_ACTION)}
       >
         <Bug aria-hidden />
@@ -71,12 +72,18 @@ export default function ClusterToolbar() {
 function ToolButton(props: {
   readonly label: string;
   readonly about: string;
+  readonly opens?: 'dialog';
   readonly run: () => string | null | Promise<string | null>;
   readonly children: ReactNode;
 }) {
-  const { label, about, run, children } = props;
+  const { label, about, opens, run, children } = props;
   return (
-    <Button className="tool" title={about} onClick={async () => notifyUnavailable(label, await run())}>
+    <Button
+      className="tool"
+      title={about}
+      aria-haspopup={opens}
+      onClick={async () => notifyUnavailable(label, await run())}
+    >
       {children}
       {label}
     </Button>

@@ -3,7 +3,7 @@ import { MenuItem } from '@ariakit/react';
 import type { ReactNode } from 'react';
 import { t } from '../../../translations/translate.ts';
 import { type Action, runAction } from '../../actions/action.ts';
-import { enabledKeys } from '../../actions/characterKeys.ts';
+import { shortcutOf } from '../../actions/registry.ts';
 import { shortcutText } from '../../actions/shortcutText.ts';
 import { usePage } from '../../store/store.ts';
 
@@ -16,7 +16,7 @@ export function ActionItem({
   readonly children?: ReactNode;
 }): ReactNode {
   const whyNot = usePage((state) => action.unavailable?.(state) ?? null);
-  const key = usePage((state) => enabledKeys(action, state)[0]);
+  const key = usePage((state) => shortcutOf(action, state));
   return (
     <MenuItem
       className="menu-item"

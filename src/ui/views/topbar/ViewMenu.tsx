@@ -6,7 +6,7 @@ import { ONE_PANEL_QUERY, useMedia } from '../../browser/useMedia.ts';
 import { selectEnlargedPanel, selectIsStepOpen } from '../../store/selectors.ts';
 import { usePage } from '../../store/store.ts';
 import { useTabs } from '../../store/useTabs.ts';
-import { chooseTab, enlargePanel, setStepOpen } from '../../store/view.ts';
+import { enlargePanel, revealTab, setStepOpen } from '../../store/view.ts';
 import { ButtonMenu } from '../../widgets/ButtonMenu.tsx';
 
 /** Starts open, because the menu is loaded lazily on the first click. `children` is the button's content. */
@@ -29,7 +29,7 @@ export default function ViewMenu(props: { readonly className: string; readonly c
             aria-label={t(label)}
             aria-description={t(about)}
             hideOnClick
-            onClick={() => chooseTab(id)}
+            onClick={() => revealTab(id)}
           >
             <span>{t(label)}</span>
             <span className="muted">{t(about)}</span>

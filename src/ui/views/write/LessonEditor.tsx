@@ -52,7 +52,7 @@ export default function LessonEditor() {
   useEffect(() => draftVerdict.setState(verdict, true), [verdict]);
   const isReady = verdict.kind === 'accepted';
   return (
-    <div className="write" data-side={side} data-workplace="lesson">
+    <div className="write" data-side={side}>
       <section className="write-head" aria-label={t`Lesson editor`}>
         <Button
           className="bare icon"
@@ -81,7 +81,7 @@ export default function LessonEditor() {
           <LessonLink kind="students" text={text} isReady={isReady} />
         </div>
       </section>
-      <section className="write-text" aria-label={t`Text of the lesson`}>
+      <section className="write-text" aria-label={t`Text of the lesson`} data-editor>
         <ScriptEditor
           field={field}
           label={t`Lesson text`}
@@ -98,7 +98,7 @@ export default function LessonEditor() {
           tools={<LessonToolbar text={text} field={field} onAdded={setLine} />}
         />
       </section>
-      <div className="write-preview" data-workplace="run">
+      <div className="write-preview">
         {hasScript ? (
           <ViewSlot name={t`The preview`} view={Learn} />
         ) : (

@@ -13,8 +13,8 @@ import { sharedEnds } from '../../script/textChanges.ts';
 import type { Typing } from '../../script/textHistory.ts';
 import { outerHistory, ownHistory } from './editorHistory.ts';
 import { editorKeys } from './editorKeys.ts';
-import { editorLetters } from './editorLetters.ts';
 import { editorTheme } from './editorTheme.ts';
+import { returningCursor } from './returningCursor.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import { typingOf } from './typingOf.ts';
 import './codeEditor.css';
@@ -143,7 +143,7 @@ export default function CodeEditor(props: Props) {
         lineNumbers(),
         bracketMatching(),
         editorKeys,
-        editorLetters,
+        returningCursor,
         autocompletion({ icons: false }),
         EditorView.lineWrapping,
         typingOver,

@@ -5,6 +5,7 @@ import { type Extension, Prec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { isFocusedByTab } from '../../browser/focusSource.ts';
 import { releaseFocus } from '../../browser/keepFocus.ts';
+import { focusPicture } from '../../browser/runParts.ts';
 
 /** Somebody who only tabs through the page passes the editor. CodeMirror ends a mode that has a duration at the first other key. */
 const passingThrough = EditorView.domEventObservers({
@@ -17,7 +18,7 @@ const passingThrough = EditorView.domEventObservers({
 });
 
 function leave(): boolean {
-  releaseFocus();
+  if (!focusPicture()) releaseFocus();
   return true;
 }
 

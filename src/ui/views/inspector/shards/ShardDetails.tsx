@@ -21,7 +21,7 @@ import {
 } from '../../../../wording/shards/shardSummary.ts';
 import { exactSizeText } from '../../../../wording/text/amounts.ts';
 import { andList, secondsText, sentences } from '../../../../wording/text/richText.ts';
-import { chooseTab, setSelection } from '../../../store/view.ts';
+import { revealTab, setSelection } from '../../../store/view.ts';
 import { PanelHeader, PanelSection } from '../Facts.tsx';
 import { KeyList, Sessions } from '../KeyList.tsx';
 import { ControllerRequests } from './ControllerRequests.tsx';
@@ -66,7 +66,7 @@ interface CopyProps {
 
 function showKey(node: NodeId, key: string): void {
   setSelection({ kind: 'store', node, key });
-  chooseTab('logs');
+  revealTab('logs');
 }
 
 function Copy({ world, gid, copy, forgotten }: CopyProps & { readonly forgotten: readonly NodeId[] }): ReactNode {

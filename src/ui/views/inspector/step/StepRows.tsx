@@ -8,7 +8,7 @@ import { inspectSelection, leaveWhy } from '../../../actions/inspect.ts';
 import { translateAttribute } from '../../../browser/translateAttribute.ts';
 import { selectIsAskingWhy } from '../../../store/selectors.ts';
 import { pageStore } from '../../../store/store.ts';
-import { chooseTab } from '../../../store/view.ts';
+import { revealTab } from '../../../store/view.ts';
 import { ChangeDot } from '../../../widgets/breakpoints/BreakpointDot.tsx';
 import type { StepRule } from '../../../widgets/figure2/stepFacts.ts';
 import { rich } from '../../../widgets/Rich.tsx';
@@ -183,7 +183,7 @@ function MessageLink({
 function RuleLink(): ReactNode {
   const showFigure2 = (): void => {
     if (selectIsAskingWhy(pageStore.getState())) leaveWhy();
-    chooseTab('figure2');
+    revealTab('figure2');
   };
   return (
     <button type="button" className="mention" title={t`Show Figure 2`} onClick={showFigure2}>

@@ -1,0 +1,92 @@
+// Gives an editor's text its cursor back after a menu, a dialog, or a click on a control that isn't the run's.
+import { type EditorView, ViewPlugin } from '@codemirror/view';
+import { isBufferingForWidget } from '../../actions/pendingKeys.ts';
+import { mayOpenKeyboard } from '../../browser/focusSource.ts';
+import { isUsable } from '../../browser/keepFocus.ts';
+import { isFocusOutside } from '../../browser/moveFocus.ts';
+import { findRunPart } from '../../browser/runParts.ts';
+import { pageStore } from '../../store/store.ts';
+
+const MENUS = '[role=menu], [popover], .context-menu';
+const OPENERS = '[aria-haspopup], [popovertarget]';
+/** The controls of the editors, the top bar, the notices and the panels' sizes. Another area has another picture. */
+const RETURNING = `.code-editor, #tab-scenario, .pane-size, [role=separator],
+  :is([data-editor], .write-head, .exercises, .topbar, .notices) button:not(.area:not([aria-current]))`;
+
+const editors = new Set<EditorView>();
+/** Whether a text had the cursor when the current press, menu or dialog began. It's false at all other times. */
+let isCursorAway = false;
+let frame = 0;
+
+/** Whether a menu or dialog is open, or still loading. */
+function isLayerOpen(): boolean {
+  const { dialog, contextMenu } = pageStore.getState();
+  if (dialog !== null || contextMenu !== null || isBufferingForWidget()) return true;
+  return document.querySelector('dialog[open], :popover-open, [aria-haspopup=menu][aria-expanded=true]') !== null;
+}
+
+/** Whether a menu belongs to the picture, a tool, the playback controls or a view. */
+const isMenuOfRun = (menu: Element): boolean =>
+  menu.closest('.context-menu') !== null ||
+  findRunPart(document.querySelector(`[aria-controls="${menu.id}"]`) ?? menu) !== null;
+
+function leadsBackToText({ target, button }: MouseEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  const menu = target.closest(MENUS);
+  if (menu) return !isMenuOfRun(menu);
+  return button === 2 || target.closest(`dialog, [role=dialog], .backdrop, ${OPENERS}, ${RETURNING}`) !== null;
+}
+
+function returnCursor(): void {
+  cancelAnimationFrame(frame);
+  if (!isCursorAway) return;
+  if (isLayerOpen()) return returnCursorSoon();
+  isCursorAway = false;
+  if (mayOpenKeyboard() || isFocusOutside()) return;
+  // A click on another exercise has replaced the editor.
+  [...editors].find((editor) => !editor.hasFocus && isUsable(editor.dom))?.focus();
+}
+
+function returnCursorSoon(): void {
+  cancelAnimationFrame(frame);
+  frame = requestAnimationFrame(returnCursor);
+}
+
+function onPress(press: MouseEvent): void {
+  isCursorAway = (isCursorAway || [...editors].some(({ hasFocus }) => hasFocus)) && leadsBackToText(press);
+}
+
+/** A key chooses in a menu without a press, and in a server's menu without a click. */
+function onChoice(event: MouseEvent | KeyboardEvent): void {
+  const menu = event.target instanceof Element && event.target.closest(MENUS);
+  const isChoice = event instanceof MouseEvent || (event.key.length === 1 && pageStore.getState().contextMenu !== null);
+  if (menu && isChoice && isMenuOfRun(menu)) isCursorAway = false;
+}
+
+// A tap moves the focus only at its `mousedown`, and a separator has none.
+addEventListener('pointerdown', onPress, true);
+addEventListener('mousedown', onPress, true);
+addEventListener('click', onChoice, true);
+addEventListener('keydown', onChoice, true);
+addEventListener('pointerup', returnCursorSoon, true);
+// On a busy page, the next key can come before the next frame. A popover opens only after its click.
+addEventListener('keyup', returnCursor);
+addEventListener('click', ({ target }) => ((target as Element).closest(OPENERS) ? returnCursorSoon() : returnCursor()));
+
+/** Makes an editor follow this rule. In a dialog, it has no effect. */
+export const returningCursor = ViewPlugin.define(
+  (editor) => {
+    if (!(editor.root as ShadowRoot).host.closest('dialog')) editors.add(editor);
+    return { destroy: () => editors.delete(editor) };
+  },
+  {
+    eventObservers: {
+      // A key has opened the search, or a menu has finished loading.
+      blur(_, editor) {
+        if (!editors.has(editor) || !isLayerOpen()) return;
+        isCursorAway = true;
+        returnCursorSoon();
+      },
+    },
+  },
+);
