@@ -162,6 +162,19 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('.script-verdict', 'Line 2 fails');
   },
 
+  async 'the cursor comes back after a dialog, and leaves for the picture'({ driver, open, click, sees }) {
+    await open('#v=1&tab=scenario&t=raft+1%0Aawait+leader');
+    await sees('.script-verdict', '1 check passes');
+    await click('.script-editor .code-editor');
+    await click('button', 'Share this moment');
+    await click('dialog button', 'Close');
+    await driver.type('; expect no leader');
+    await sees('.script-verdict', 'Line 2 fails');
+    await click('.button.play');
+    await driver.type('?');
+    await sees('dialog h2', 'Help');
+  },
+
   async 'a lab test passes'({ open, click, sees }) {
     await open('./?area=test', 'table');
     await click('button', 'Run InitialElection');
