@@ -5,7 +5,7 @@ const HASTY = '#v=1&p=first-election&at=60.452&tab=scenario';
 
 /** Takes back all commands, so that the run is as the link has it. */
 async function undo(playground: Playground, commands: number): Promise<void> {
-  for (let i = 0; i < commands; i++) await playground.page.keyboard.press('u');
+  for (let i = 0; i < commands; i++) await playground.page.keyboard.press('ControlOrMeta+z');
   await playground.hasByHand();
   await playground.atStep(60);
 }

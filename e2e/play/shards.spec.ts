@@ -65,7 +65,7 @@ test('a group is killed from the palette, and that is taken back', async ({ play
   for (const id of ['n4', 'n5', 'n6']) await expect(playground.node(id)).toHaveAccessibleName(/crashed/);
   await expect(playground.node('n1')).not.toHaveAccessibleName(/crashed/);
 
-  await page.keyboard.press('u');
+  await page.keyboard.press('ControlOrMeta+z');
   await playground.hasByHand();
   await playground.atStep(SETTLED.step);
   await expect.poll(playground.drawn).toEqual(before);

@@ -111,6 +111,16 @@ test('the cursor comes back after a menu, a dialog, and a control that isn’t t
     await button(page, 'Dismiss').click();
     await expectTyping(page);
   });
+
+  await test.step('another language, which keeps the cursor’s place', async () => {
+    await page.keyboard.type('#1');
+    await button(page, 'Language').click();
+    await page.getByRole('menuitemradio', { name: /中文/ }).click();
+    await expect(button(page, 'Language')).toHaveCount(0);
+    await expect(textOf(page)).toBeFocused();
+    await page.keyboard.type('2');
+    expect(await wholeText(page)).toContain('#12');
+  });
 });
 
 for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked button'])
@@ -185,13 +195,15 @@ test('the keyboard alone writes, crashes the leader, steps, and goes back to typ
   const step = await playground.step();
   await page.keyboard.press('ArrowRight');
   await playground.atStep(step + 1);
-  await playground.command('Show Script');
-  await expect(textOf(page)).toBeFocused();
-  await expectTyping(page);
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.type('#1');
+  expect(await wholeText(page)).toContain('wait 5 #1');
 
+  await playground.command('Make the side column large');
+  await expect(textOf(page)).toBeFocused();
   await page.keyboard.press('Escape');
-  for (let i = 0; i < 30 && !(await textOf(page).evaluate((text) => text.matches(':focus'))); i++)
-    await page.keyboard.press('Tab');
+  await expectShortcut(page);
+  await page.keyboard.press('Shift+Tab');
   await expectTyping(page);
 });
 

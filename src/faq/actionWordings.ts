@@ -69,6 +69,7 @@ export const ACTION_WORDINGS: Readonly<Record<string, Untranslated>> = {
   grade: later`table of scores`,
   'saved-work': later`save my progress | back up my code | export or import my solutions | continue on another computer or laptop | move progress to another browser or device | restore my drafts | keep my work for later | sync or transfer my progress to my phone | lost my progress | resume where I left off`,
   help: later`hotkeys | key bindings | legend | what the colours and symbols mean | dots and arrows and rings in the picture | controls | cheat sheet | instructions for this page | keys to press | mouse and touch gestures | what the circles and icons and buttons stand for | red green blue yellow grey dashed`,
+  blank: later`black screen | turn the projector dark | hide the picture during a talk`,
   present: later`full screen | bigger font | the text is too small | large text | projector | hide the controls | increase the font size | readable from the back of the room | presenter view | big screen or TV | the font is small or hard to read`,
   'character-keys': later`disable hotkeys | disable keyboard shortcuts | speech input | turn off single-key shortcuts | turn on single-key shortcuts`,
   theme: later`dark mode | light mode | night mode | dark theme | black or white background | change the colour scheme | the screen is too bright | appearance | darker or lighter page | easier on the eyes | invert or dim the colours | contrast | light colours | dark colours`,

@@ -86,7 +86,7 @@ function explainKeys(): void {
   notify(pageStore, {
     tone: 'info',
     title,
-    detail: t`Tab leads to the text, and Esc from there to the picture.`,
+    detail: t`Esc leads from the text to the run, and Shift+Tab back.`,
     action: null,
   });
 }

@@ -18,9 +18,9 @@ export function findRunPart(element: Element | null): Element | null {
 /** Whether an editor is in sight, and the focus isn't in the run. A letter may then be meant for the editor's text. */
 export const isFocusAwayFromRun = (): boolean => !findRunPart(document.activeElement) && isEditorInSight();
 
-/** Returns false if no picture is in sight, or a dialog covers it. */
+/** If a large panel hides the picture, the timeline stands in. Returns false if neither can take the focus. */
 export const focusPicture = (): boolean =>
-  PICTURES.some((picture) => restFocusOn(document.querySelector<HTMLElement>(picture)));
+  [...PICTURES, '.timeline'].some((picture) => restFocusOn(document.querySelector<HTMLElement>(picture)));
 
 /** Moves the focus to a pressed part of the run. Browsers don't for a background, and Safari doesn't for a button. */
 export function focusPressedPart({ target, button }: PointerEvent): void {

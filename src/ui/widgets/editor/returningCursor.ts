@@ -1,10 +1,12 @@
 // Gives an editor's text its cursor back after a menu, a dialog, or a click on a control that isn't the run's.
+
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { isBufferingForWidget } from '../../actions/pendingKeys.ts';
 import { mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { isUsable } from '../../browser/keepFocus.ts';
 import { isFocusOutside } from '../../browser/moveFocus.ts';
 import { findRunPart } from '../../browser/runParts.ts';
+import { selectLanguage } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 
 const MENUS = '[role=menu], [popover], .context-menu';
@@ -17,6 +19,11 @@ const editors = new Set<EditorView>();
 /** Whether a text had the cursor when the current press, menu or dialog began. It's false at all other times. */
 let isCursorAway = false;
 let frame = 0;
+
+/** It may be a new one, as after a click on another exercise. */
+const findEditorInSight = (): EditorView | undefined => [...editors].find(({ dom }) => isUsable(dom));
+
+const hasCursor = (): boolean => isCursorAway || [...editors].some(({ hasFocus }) => hasFocus);
 
 /** Whether a menu or dialog is open, or still loading. */
 function isLayerOpen(): boolean {
@@ -42,9 +49,7 @@ function returnCursor(): void {
   if (!isCursorAway) return;
   if (isLayerOpen()) return returnCursorSoon();
   isCursorAway = false;
-  if (mayOpenKeyboard() || isFocusOutside()) return;
-  // A click on another exercise has replaced the editor.
-  [...editors].find((editor) => !editor.hasFocus && isUsable(editor.dom))?.focus();
+  if (!mayOpenKeyboard() && !isFocusOutside()) findEditorInSight()?.focus();
 }
 
 function returnCursorSoon(): void {
@@ -53,7 +58,7 @@ function returnCursorSoon(): void {
 }
 
 function onPress(press: MouseEvent): void {
-  isCursorAway = (isCursorAway || [...editors].some(({ hasFocus }) => hasFocus)) && leadsBackToText(press);
+  isCursorAway = hasCursor() && leadsBackToText(press);
 }
 
 /** A key chooses in a menu without a press, and in a server's menu without a click. */
@@ -63,6 +68,29 @@ function onChoice(event: MouseEvent | KeyboardEvent): void {
   if (menu && isChoice && isMenuOfRun(menu)) isCursorAway = false;
 }
 
+/** Shift+Tab leads back from where Escape has put the focus. The usual order would pass some twenty controls. */
+function onShiftTab(press: KeyboardEvent): void {
+  const from = document.activeElement;
+  if (press.key !== 'Tab' || !press.shiftKey || !from?.matches('[data-focus-rest]') || !findRunPart(from)) return;
+  const editor = findEditorInSight();
+  editor?.focus();
+  if (editor) press.preventDefault();
+}
+
+/** Another language mounts the whole page again, so the new editor gets the old one's cursor. */
+function carryCursorOver(): void {
+  const anchor = hasCursor() ? findEditorInSight()?.state.selection.main.head : undefined;
+  if (anchor === undefined) return;
+  requestAnimationFrame(() => {
+    const editor = findEditorInSight();
+    editor?.dispatch({ selection: { anchor: Math.min(anchor, editor.state.doc.length) }, scrollIntoView: true });
+    isCursorAway = true;
+    returnCursorSoon();
+  });
+}
+
+pageStore.subscribe(selectLanguage, carryCursorOver);
+addEventListener('keydown', onShiftTab, true);
 // A tap moves the focus only at its `mousedown`, and a separator has none.
 addEventListener('pointerdown', onPress, true);
 addEventListener('mousedown', onPress, true);
