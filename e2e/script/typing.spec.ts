@@ -43,8 +43,11 @@ async function expectShortcut(page: Page): Promise<void> {
 /** Commands by hand would show in the script's text, too. */
 async function expectNothingButHint(page: Page): Promise<void> {
   const before = await wholeText(page);
-  await page.keyboard.type('it+?');
-  await expect(hint(page)).toHaveCount(1);
+  // A run that is still loading clears the notices.
+  await expect(async () => {
+    await page.keyboard.type('it+?');
+    await expect(hint(page)).toHaveCount(1, { timeout: 1000 });
+  }).toPass({ timeout: 20_000 });
   await expect(layers(page)).toHaveCount(0);
   expect(await wholeText(page)).toBe(before);
 }
