@@ -4,6 +4,7 @@ import { byBreadth, LONG, longUnless } from '../../scripts/suites.ts';
 import { EXERCISES, paperRule } from '../content/exercises/exercises.ts';
 import { formatCall, isRightAnswer, wrongAnswerText } from '../content/exercises/failedCase.ts';
 import { listInputs, listSmallInputs } from '../content/exercises/smallInputs.ts';
+import type { ServerView } from '../content/exercises/smallStates.ts';
 import { labScenario } from '../content/labs/labScenario.ts';
 import { findLab } from '../content/labs/labs.ts';
 import { createUserRuleRunner } from '../engine/raft/userRuleRunner.ts';
@@ -11,7 +12,7 @@ import type { RuleCallResult, UserRuleId } from '../model/raft/userRule.ts';
 import { startRuleSandbox } from '../userCode/quickjs/startRules.ts';
 import { checkRule } from './checkRule.ts';
 import { listMutants, recordCalls, smallRandomRun } from './ruleRuns.fixture.ts';
-import { RIGHT_RULES, WRONG_RULES } from './rules.fixture.ts';
+import { OTHER_SAFE_RULES, RIGHT_RULES, UNFIT_RULES, WRONG_RULES } from './rules.fixture.ts';
 
 const sandbox = await startRuleSandbox();
 const runner = createUserRuleRunner(sandbox);
@@ -19,6 +20,12 @@ const engine: Parameters<typeof checkRule>[0] = { callRule: async (...request) =
 
 const check = (rule: UserRuleId, code: string) =>
   checkRule(engine, { rule, cases: paperRule(rule)?.cases ?? [] }, code);
+
+async function explain(rule: UserRuleId, code: string): Promise<string> {
+  const failure = await check(rule, code);
+  if (typeof failure === 'string' || !failure?.result.ok) throw new Error(JSON.stringify(failure));
+  return wrongAnswerText(code, failure.input, failure.result.value, failure.returnsUndefined);
+}
 
 it.each(WRONG_RULES)(
   'shows the smallest input for which a wrong $rule fails',
@@ -30,7 +37,49 @@ it.each(WRONG_RULES)(
   },
 );
 
-it('shows a case with a reason before a smaller input', async () => {
+it.each(OTHER_SAFE_RULES)('passes a $rule that $way', async ({ rule, code }) => {
+  expect(await check(rule, code)).toBeNull();
+});
+
+it.each(UNFIT_RULES)('fails a $rule that $way', async ({ rule, code }) => {
+  expect(await check(rule, code)).toMatchObject({ result: { ok: true } });
+});
+
+it('accepts no answer that gives a new vote to an older log, or counts a yes from another election', () => {
+  const mayBeTrue = (rule: UserRuleId) =>
+    listSmallInputs(rule)
+      .filter((input) => isRightAnswer(input, true))
+      .map(({ args }) => args as [ServerView, Record<string, never>]);
+  const unsafeVotes = mayBeTrue('grantVote').filter(([{ currentTerm, votedFor, log }, request]) => {
+    const lead = Number(request.lastLogTerm) - log.lastTerm || Number(request.lastLogIndex) - log.lastIndex;
+    return request.term !== currentTerm || (votedFor ? votedFor !== request.candidateId : lead < 0);
+  });
+  const unsafeCounts = mayBeTrue('countVote').filter(
+    ([{ role, currentTerm }, reply]) =>
+      role !== 'candidate' || (reply.voteGranted && reply.electionTerm !== currentTerm),
+  );
+  expect([unsafeVotes, unsafeCounts]).toEqual([[], []]);
+});
+
+it('wants true or false where both are right', async () => {
+  const code = `if (reply.term > reply.electionTerm && reply.term === server.currentTerm && server.role === 'candidate')
+  return 1;
+${paperRule('countVote')?.solution}`;
+  expect(await explain('countVote', code)).toContain('should return true or false, but your code returned 1.');
+});
+
+it.each([
+  ['return stored[stored.length / 2]', 'returned undefined.'],
+  ['if (stored.length > 1) { return stored[0.5]; } else { return stored[0]; } // Done', 'returned undefined.'],
+  ['const unused = () => 1;\nreturn stored.middle;', 'returned undefined.'],
+  ['stored[2]', 'Is a “return” missing?'],
+  ['if (stored.length === 1)\nreturn stored[0] // Alone', 'Is a “return” missing?'],
+  ['stored.forEach((last) => { return last; });', 'Is a “return” missing?'],
+])('asks for a “return” only if the code has reached none: %s', async (code, ending) => {
+  expect(await explain('majorityStores', code)).toContain(ending);
+});
+
+it('shows a chosen case before a smaller input', async () => {
   expect(await check('electionQuorum', 'return 3;')).toMatchObject({ input: { args: [3] } });
 });
 
@@ -72,7 +121,7 @@ it('has only cases that can occur', LONG, () => {
       const bound = { terms: numbers.filter((number) => number <= (rule === 'adoptTerm' ? 5 : 3)), indexes: numbers };
       const key = keyOf(args);
       const listed = listInputs(rule, bound).find((input) => keyOf(input.args) === key);
-      expect(listed && isRightAnswer(listed, returns), formatCall(rule, { args, returns })).toBe(true);
+      expect(listed && isRightAnswer(listed, returns), formatCall(rule, { args })).toBe(true);
     }
 });
 
@@ -81,7 +130,8 @@ const EQUIVALENT_MUTANTS: Readonly<Partial<Record<UserRuleId, number>>> = {
   // No request has a newer term. Three compare last terms that differ anyway.
   grantVote: 4,
   // No reply is for a later election, and no role comes before "candidate" in the alphabet.
-  countVote: 2,
+  // The third goes by the voter's term.
+  countVote: 3,
   // Nothing means null.
   findConflict: 1,
   // The leader's entries from prevLogIndex on don't have conflictTerm, and conflictIndex is at most prevLogIndex.
@@ -121,6 +171,10 @@ describe('in lab tests and random runs', LONG, () => {
   function effectOf(rule: UserRuleId, args: readonly unknown[], result: RuleCallResult): unknown {
     if (!result.ok) return 'throws';
     const { value } = result;
+    const [server, reply] = args as Fields[];
+    // A no from the current term elects nobody, whichever election it was for.
+    const isLateNo = rule === 'countVote' && !reply?.voteGranted && reply?.term !== reply?.electionTerm;
+    if (isLateNo && server?.role === 'candidate' && reply?.term === server.currentTerm) return typeof value;
     if (rule !== 'followCommit' || !Number.isInteger(value) || Number(value) < 0) return value ?? null;
     return Math.max(Number(value), Number((args[0] as Fields).commitIndex));
   }

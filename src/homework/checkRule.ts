@@ -1,5 +1,5 @@
 // Compares the code for an exercise with the paper's rule. Build and the grader both use this.
-import type { RuleInput } from '../content/exercises/cases.ts';
+import type { ExerciseCase } from '../content/exercises/cases.ts';
 import type { Exercise } from '../content/exercises/exercises.ts';
 import { type FailedCase, firstFailedCase } from '../content/exercises/failedCase.ts';
 import { listSmallInputs } from '../content/exercises/smallInputs.ts';
@@ -11,7 +11,7 @@ import type { GradingEngine } from './marks.ts';
 const BATCH_SIZE = 500;
 
 /** The small inputs are listed only for code that has passed the cases. */
-function* listBatches(rule: UserRuleId, cases: readonly RuleInput[]): Iterable<readonly RuleInput[]> {
+function* listBatches(rule: UserRuleId, cases: readonly ExerciseCase[]): Iterable<readonly ExerciseCase[]> {
   yield cases;
   const inputs = listSmallInputs(rule);
   for (let start = 0; start < inputs.length; start += BATCH_SIZE) yield inputs.slice(start, start + BATCH_SIZE);
@@ -35,7 +35,11 @@ export async function checkRule(
       batch.map(({ args }) => args),
     );
     const failure = typeof results === 'string' ? results : firstFailedCase(batch, results);
-    if (failure !== null) return failure;
+    if (failure === null) continue;
+    if (typeof failure === 'string' || !failure.result.ok || failure.result.value !== undefined) return failure;
+    // Only code that lacks a `return` gets to a line after its end.
+    const [again] = await engine.callRule(rule, `${code}\n;return 0;`, [failure.input.args]);
+    return { ...failure, returnsUndefined: typeof again === 'object' && again.ok && again.value === undefined };
   }
   return null;
 }

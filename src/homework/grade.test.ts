@@ -22,7 +22,7 @@ import { EXERCISES_LESSON, readHandIn } from './handIn.ts';
 import { LESSON, LESSON_TEXT, RIGHT_ANSWERS, studentFile, VERSION_1_FILE } from './homework.fixture.ts';
 import { solutionMoves } from './marks.ts';
 import { FILES_OF_RELEASE_1_0, RELEASED_FILE, RELEASED_QUESTIONS } from './releasedQuestions.fixture.ts';
-import { WRONG_RULES } from './rules.fixture.ts';
+import { OTHER_SAFE_RULES, WRONG_RULES } from './rules.fixture.ts';
 
 const OWN: Assignment = { kind: 'lesson', scenario: LESSON };
 
@@ -426,8 +426,21 @@ describe('built-in homework', () => {
 
   it.each(WRONG_RULES)('gives no point for a wrong $rule that passes its cases', async ({ rule, code, call }) => {
     const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code: { [rule]: code } });
-    const remarks = [`${rule}: The code is wrong for ${call}.`];
+    const remarks = [expect.stringContaining(`${rule}: The code is wrong for ${call}. `)];
     expect(await student(file, builtInAssignment(rule))).toMatchObject({ results: ['wrong'], remarks });
+  });
+
+  it('gives the reason for a failing small input', async () => {
+    const code = { applyOnce: 'return request !== last + 1;' };
+    const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code });
+    expect((await student(file, builtInAssignment('applyOnce')))?.remarks).toEqual([
+      expect.stringMatching(/applyOnce\(1, 3\)\. .*Numbers can be skipped/),
+    ]);
+  });
+
+  it.each(OTHER_SAFE_RULES)('gives the point for a $rule that $way', LONG, async ({ rule, code }) => {
+    const file = studentFile('Ada', { lesson: EXERCISES_LESSON, answers: [], code: { [rule]: code } });
+    expect(await student(file, builtInAssignment(rule))).toMatchObject({ results: ['right'], remarks: [] });
   });
 
   it('runs the lab tests on code that only knows the small inputs', async () => {

@@ -1,14 +1,11 @@
 // Builds the test cases of the exercises: a rule's arguments, in the form that users' code receives, and the expected result.
 import type { Untranslated } from '../../translations/translate.ts';
 
-/** The arguments of a rule, and its right result. Where several indexes are right, `returns` has their range. */
-export interface RuleInput {
+/** The arguments of a rule, and its right result. `why` is shown if the result is wrong. */
+export interface ExerciseCase {
   readonly args: readonly unknown[];
-  readonly returns: boolean | number | null | { readonly min: number; readonly max: number };
-}
-
-/** An input that was chosen for a reason. `why` is shown if the result is wrong. */
-export interface ExerciseCase extends RuleInput {
+  /** Where several indexes are right, this is their range. With `either`, both true and false are right. */
+  readonly returns: boolean | 'either' | number | null | { readonly min: number; readonly max: number };
   readonly why: Untranslated;
 }
 

@@ -1,21 +1,27 @@
 // Tells a learner which input of an exercise their code gets wrong.
 import type { RuleCallResult, UserRuleId } from '../../model/raft/userRule.ts';
 import { t } from '../../translations/translate.ts';
-import type { ExerciseCase, RuleInput } from './cases.ts';
+import type { ExerciseCase } from './cases.ts';
 
 /** An input for which the learner's code failed, or returned a wrong result. */
 export interface FailedCase {
-  readonly input: RuleInput | ExerciseCase;
+  readonly input: ExerciseCase;
   readonly result: RuleCallResult;
+  /** Whether the result is undefined although the code has reached a `return`. */
+  readonly returnsUndefined?: boolean;
 }
 
-export function isRightAnswer({ returns }: RuleInput, value: unknown): boolean {
+export function isRightAnswer({ returns }: ExerciseCase, value: unknown): boolean {
+  if (returns === 'either') return typeof value === 'boolean';
   if (typeof returns !== 'object' || returns === null) return (value ?? null) === returns;
   return Number.isInteger(value) && Number(value) >= returns.min && Number(value) <= returns.max;
 }
 
 /** Returns the first input that the code fails, or null if all pass. `results` are in the order of the inputs. */
-export function firstFailedCase(inputs: readonly RuleInput[], results: readonly RuleCallResult[]): FailedCase | null {
+export function firstFailedCase(
+  inputs: readonly ExerciseCase[],
+  results: readonly RuleCallResult[],
+): FailedCase | null {
   for (const [i, input] of inputs.entries()) {
     const result = results[i];
     if (result && !(result.ok && isRightAnswer(input, result.value))) return { input, result };
@@ -23,7 +29,8 @@ export function firstFailedCase(inputs: readonly RuleInput[], results: readonly 
   return null;
 }
 
-function rightAnswerText({ returns }: RuleInput): string {
+function rightAnswerText({ returns }: ExerciseCase): string {
+  if (returns === 'either') return t`true or false`;
   if (typeof returns !== 'object' || returns === null) return JSON.stringify(returns);
   const { min, max } = returns;
   return min === max ? `${min}` : t`an index from ${min} to ${max}`;
@@ -38,20 +45,21 @@ function hasUncalledFunction(code: string): boolean {
 }
 
 /** Says what the code should have returned in place of `value`, and why. */
-export function wrongAnswerText(code: string, input: FailedCase['input'], value: unknown): string {
-  if (value === undefined && hasUncalledFunction(code))
+export function wrongAnswerText(code: string, input: ExerciseCase, value: unknown, returnsUndefined = false): string {
+  const lacksReturn = value === undefined && !returnsUndefined;
+  if (lacksReturn && hasUncalledFunction(code))
     return t`Your code declares a function, but never calls it. Write only the lines between the function’s braces.`;
-  const reason = 'why' in input ? t(input.why) : t`Your code is wrong for the input below.`;
+  const reason = t(input.why);
   const right = rightAnswerText(input);
-  return value === undefined
+  return lacksReturn
     ? t`${reason} It should return ${right}, but your code returned nothing. Is a “return” missing?`
-    : t`${reason} It should return ${right}, but your code returned ${truncate(JSON.stringify(value))}.`;
+    : t`${reason} It should return ${right}, but your code returned ${truncate(JSON.stringify(value) ?? 'undefined')}.`;
 }
 
 const truncate = (text: string) => (text.length > 60 ? `${text.slice(0, 59)}…` : text);
 
 /** Writes a call of the rule, much like JavaScript. */
-export const formatCall = (rule: UserRuleId, { args }: RuleInput): string =>
+export const formatCall = (rule: UserRuleId, { args }: Pick<ExerciseCase, 'args'>): string =>
   `${rule}(${args.map(formatArgument).join(', ')})`;
 
 function formatLog(base: number, [baseTerm, ...terms]: readonly number[]): string {

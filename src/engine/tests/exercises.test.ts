@@ -143,6 +143,28 @@ it('are twelve, and the other rules have code, too', () => {
     for (const id of labs) expect(findLab(id)?.id).toBe(id);
 });
 
+it('strands a follower that refuses a snapshot because it has the last entry', () => {
+  const read = parse(`raft 1
+nodes 3 snapshot-every 1 noop off latency 10..10 election 9000..9900
+timeout n1
+await leader n1
+wait 100
+cut n3 > n1
+start n1 a
+await n3.lastIndex = 1
+cut n1 > n3
+await n1.snapshotIndex = 1
+wait 100
+heal
+wait 3000
+expect n3.commitIndex = 1`);
+  if (!read.ok) throw new Error(JSON.stringify(read));
+  const catchesUp = (acceptSnapshot: string) =>
+    runTrial(withOwnRules(read.scenario, { acceptSnapshot }), { until: null }).ok;
+  expect(catchesUp('return snapshot.lastIncludedIndex > server.commitIndex;')).toBe(true);
+  expect(catchesUp('return snapshot.lastIncludedIndex > server.log.lastIndex;')).toBe(false);
+});
+
 describe.each(EXERCISES)('$rule', ({ rule, solution, text, hints }) => {
   it('has a solution that passes its cases', () => {
     expect(tried(rule, solution)).toBeNull();

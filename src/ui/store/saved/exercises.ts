@@ -16,9 +16,12 @@ export interface SavedExercises {
 
 /** Adds what isn't part of the user's work, and so never comes from a file. */
 export interface CheckedExercises extends SavedExercises {
-  /** The passed code that this browser has found right on all small inputs. Older releases didn't try those. */
+  /** The passed code that this browser has found right on all small inputs. Older releases tried fewer. */
   readonly checked: CodeByRule;
 }
+
+/** The stored name of `checked`. It changes when inputs are added, so that all passed code is checked again. */
+const CHECKED = 'checked2';
 
 const codesIn = (value: unknown): CodeByRule =>
   Object.fromEntries(
@@ -38,7 +41,7 @@ export const readExercises = (): SavedExercises => parseSavedExercises(readSaved
 
 export function readCheckedExercises(): CheckedExercises {
   const saved = readSaved(STORAGE_KEYS.exercises);
-  return { ...parseSavedExercises(saved), checked: codesIn(saved.checked) };
+  return { ...parseSavedExercises(saved), checked: codesIn(saved[CHECKED]) };
 }
 
 /** Saves the code of the given rules, and keeps the code of all other rules. */
@@ -47,6 +50,6 @@ export function saveExercises({ open, code, passed, checked }: Partial<CheckedEx
     open: open ?? saved.open ?? parseSavedExercises(saved).open,
     code: { ...objectOrEmpty(saved.code), ...code },
     passed: { ...objectOrEmpty(saved.passed), ...passed },
-    ...(checked && { checked: { ...objectOrEmpty(saved.checked), ...checked } }),
+    ...(checked && { [CHECKED]: { ...objectOrEmpty(saved[CHECKED]), ...checked } }),
   }));
 }

@@ -105,9 +105,10 @@ function beginTests(): TestRun {
   return { isCurrent, report: (verdict) => void (isCurrent() && workStore.setState({ verdict })) };
 }
 
-function explainFailedCase(rule: UserRuleId, code: string, { input, result }: FailedCase): ExerciseResult {
+function explainFailedCase(rule: UserRuleId, code: string, failure: FailedCase): ExerciseResult {
+  const { input, result, returnsUndefined } = failure;
   const call = formatCall(rule, input);
-  if (result.ok) return { ...FAILED, text: wrongAnswerText(code, input, result.value), call };
+  if (result.ok) return { ...FAILED, text: wrongAnswerText(code, input, result.value, returnsUndefined), call };
   const { fault, line } = result;
   return { ...FAILED, text: exerciseFailureText(fault, line), line, call: isSyntaxError(fault) ? null : call };
 }
