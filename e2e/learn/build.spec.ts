@@ -169,7 +169,7 @@ test('the ticks of a loaded file are checked, whatever the file says', async ({ 
   const text = JSON.stringify({
     format: 'raft-playground-work',
     version: 1,
-    exercises: { code, passed: code, checked: code },
+    exercises: { code, passed: code, checked: code, checked2: code },
   });
   await playground.openArea('build');
   await expect(list(page)).toBeVisible();
