@@ -19,7 +19,7 @@ it('lists no election for a PreVote that came to nothing', () => {
     [10, `raft: raft.node: ${B} lost leader ${A} at term 7`],
     [12, follows],
   );
-  expect(signs(inVain)).toEqual([`7 null>${A} not-shown`]);
+  expect(signs(inVain)).toEqual([]);
   expect(
     signs(`
 2025-01-01T10:00:00.000Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader-addr=a:8201 last-leader-id=a
@@ -74,6 +74,6 @@ ${rest}`;
 [store] 2024/06/26 07:45:21 this node (ID=b, addr=b:4002) is now Leader`,
   );
   const c = log('c', '[store] 2024/06/26 07:45:24 node b at b:4002 is now Leader');
-  expect(signs(b, c)).toEqual(['null null>a:4002 not-shown', 'null a:4002>b:4002 leader-unreachable']);
+  expect(signs(b, c)).toEqual(['null a:4002>b:4002 leader-unreachable']);
   expect(analyzeLogLines([b.split('\n')])[0]?.remarks).toEqual([{ code: 'by-clock' }]);
 });

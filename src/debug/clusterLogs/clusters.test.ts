@@ -68,9 +68,10 @@ describe.each(Object.entries(ACTUAL_ELECTIONS))('the logs of %s', (name, happene
   const wrongIn = (clusters: readonly LoggedCluster[]) =>
     clusters
       .flatMap(({ elections }) => elections)
-      .filter(({ term, firstTerm, leader, cause, time }) => {
+      .filter(({ term, firstTerm, leader, cause, time, evidence }) => {
         const from = term ?? firstTerm;
-        const i = from === null ? nearestTo(time) : happened.findIndex(([, won]) => won >= from);
+        const when = time ?? evidence.at(-1)?.time ?? null;
+        const i = from === null ? nearestTo(when) : happened.findIndex(([, won]) => won >= from);
         const [deed, won] = happened[i] ?? [];
         const isKnown = whole.members.some(({ id }) => id === leader);
         if (!deed || (term !== null && term !== won) || (isKnown && leader !== whole.elections[i]?.leader)) return true;

@@ -5,6 +5,7 @@ import { portOf } from './addresses.ts';
 import { type EvidenceLine, findElectionCause } from './causes.ts';
 import { markDowntime } from './downtime.ts';
 import { isInLogs, type MergedElection, mergeElections } from './elections.ts';
+import { markElectionTimes, showsCandidacy } from './electionTimes.ts';
 import { addImpliedLeaders } from './impliedLeaders.ts';
 import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from './logEvent.ts';
 import type { ClusterLogFile } from './logFile.ts';
@@ -14,6 +15,7 @@ import { addUnfinishedStarts } from './processStarts.ts';
 import {
   type ClusterLogWarning,
   ELECTION_SIGNS,
+  type ElectionSign,
   type LogExcerpt,
   type LoggedCluster,
   type LoggedElection,
@@ -130,7 +132,9 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
   const logs = groupBy(written, ({ member }) => member);
   const names = new Set(written.map(({ lines }) => lines[0]?.file));
   const files = all.filter(({ name }) => names.has(name));
-  const joined = new Map([...logs].map(([member, pieces]) => [member, addImpliedLeaders(joinMemberLogs(pieces))]));
+  const joined = new Map(
+    [...logs].map(([member, pieces]) => [member, markElectionTimes(member, addImpliedLeaders(joinMemberLogs(pieces)))]),
+  );
   const events = addUnfinishedStarts(system, joined, files);
   const spans = [...logs].flatMap(([member, pieces]) => {
     const lines = (events.get(member) ?? []).filter(({ kind }) => !STATUS_KINDS.has(kind));
@@ -211,6 +215,14 @@ function conflicts(elections: readonly MergedElection[], spans: readonly Electio
   ];
 }
 
+/** Returns the line that shows when an election was won. Without a winner, it's the line with which it began. */
+function timeLine({ outcome, spans }: MergedElection, sign: ElectionSign): LogEvent | undefined {
+  if (outcome) return outcome.event.datesElection ? outcome.event : undefined;
+  // A leader that was killed or paused notices its end late, but one that leaves on purpose doesn't.
+  const isPlanned = ['handed-over', 'leader-stopped', 'leader-removed', 'leader-left'].includes(sign);
+  return spans.flatMap(({ during }) => during).find((event) => isPlanned || showsCandidacy(event));
+}
+
 function toLoggedElection(election: MergedElection, system: LogSystem, size: number): LoggedElection {
   const { term, oldTerm, leader, previous, outcome, spans } = election;
   const { sign, about, lines } = findElectionCause(election, system, size);
@@ -236,7 +248,7 @@ function toLoggedElection(election: MergedElection, system: LogSystem, size: num
     firstTerm: oldTerm === null ? null : oldTerm + 1,
     leader,
     previous,
-    time: (outcome?.event ?? spans[0]?.during[0])?.time?.text ?? null,
+    time: timeLine(election, sign)?.time?.text ?? null,
     cause: ELECTION_SIGNS[sign],
     sign,
     about,

@@ -117,7 +117,8 @@ it.each([0, 0.3])('keeps a leader that wins in the second of its banner, which i
 });
 
 it('keeps the election of a leader whose period is split, or has no length', () => {
-  const log = [elected(0, B, 2), starts(500, B), elected(501, B, 2), routine(600)];
+  const votes = line(0, `raft: ${B} [logterm: 1, index: 3, vote: 0] cast MsgVote for ${A} [logterm: 1] at term 2`);
+  const log = [votes, elected(0, B, 2), starts(500, B), elected(501, B, 2), routine(600)];
   expect(axisSpans(analyzeLogLines([log])[0]!)).toMatchObject([
     { ms: 0, election: 0 },
     { ms: 100_000, election: 0 },

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../model/base/groupBy.ts';
 import type { Term } from '../../model/base/ids.ts';
+import { showsCandidacy } from './electionTimes.ts';
 import type { MemberId } from './report.ts';
 import { type ElectionSpan, type ElectionWinner, firstEventOfKind, msBetween } from './spans.ts';
 
@@ -17,12 +18,14 @@ export interface MergedElection {
   /** The part of each member's log that is about this election. */
   spans: ElectionSpan[];
   readonly ms: number | null;
-  /** The first member to name the winner was in its term already, and has only found that leader again. */
-  readonly isFoundAgain: boolean;
 }
 
-/** Returns whether the logs show the election itself, and not only who leads in its term. */
-export const isInLogs = ({ isFoundAgain, spans }: MergedElection): boolean => !isFoundAgain || spans.length > 0;
+const isDated = ({ outcome }: Pick<ElectionSpan, 'outcome'>): boolean => !!outcome?.event.datesElection;
+
+/** Returns whether the logs show when the election was won or how it began, and not only who leads in its term. */
+export const isInLogs = (election: MergedElection): boolean =>
+  isDated(election) ||
+  election.spans.some((span) => leavesTerm(span) && (showsElection(span) || span.during.some(showsCandidacy)));
 
 /** Lines without terms belong to the same election if their times differ by at most this. */
 const SAME_TIME_MS = 10_000;
@@ -40,12 +43,13 @@ export function mergeElections(spans: readonly ElectionSpan[]): {
   const own = new Set(won.flatMap((election) => election.spans));
   const open: ElectionSpan[] = [];
   const termless: ElectionSpan[] = [];
-  for (const span of spans.filter((one) => !own.has(one) && !changesNothing(one))) {
+  for (const span of spans.filter((span) => !own.has(span))) {
     const { era, oldTerm } = span;
     if (oldTerm === null) {
       if (span.outcome?.term == null) termless.push(span);
       continue;
     }
+    if (!leavesTerm(span)) continue;
     const next = won[firstIndex(won, (one) => (one.era - era || (one.term ?? 0) - oldTerm) > 0)];
     if (next?.era === era && leadsTo(span, oldTerm, next)) next.spans.push(span);
     else if (showsElection(span)) open.push(span);
@@ -80,7 +84,7 @@ function firstToEnd(spans: readonly ElectionSpan[]): ElectionSpan {
 function wonElections(spans: readonly ElectionSpan[]): MergedElection[] {
   const known = spans.filter(({ outcome }) => outcome?.term != null);
   const won = [...groupBy(known, ({ era, outcome }) => `${era} ${outcome?.term} ${outcome?.leader}`).values()]
-    .map((all) => ({ all, best: all.find(isWinner) ?? firstToEnd(all) }))
+    .map((all) => ({ all, best: all.find(isWinner) ?? firstToEnd(all.some(isDated) ? all.filter(isDated) : all) }))
     .sort((a, b) => a.best.era - b.best.era || (a.best.outcome?.term ?? 0) - (b.best.outcome?.term ?? 0));
   return won.map(({ all, best }, i): MergedElection => {
     const { era, outcome } = best;
@@ -98,26 +102,25 @@ function wonElections(spans: readonly ElectionSpan[]): MergedElection[] {
       outcome,
       spans: own,
       ms: spanTimeMs(best),
-      isFoundAgain: changesNothing(best),
     };
   });
 }
 
 /** Returns whether the member saw this election from its start. A member that was down may have missed other leaders. */
-function runsUpTo({ oldTerm, during }: ElectionSpan, term: Term, lastWon: Term): boolean {
-  if (oldTerm === null) return during.length > 1;
+function runsUpTo(span: ElectionSpan, term: Term, lastWon: Term): boolean {
+  const { oldTerm, during } = span;
+  if (oldTerm === null) return during.length > 1 && leavesTerm(span);
   if (oldTerm >= term || oldTerm < lastWon) return false;
   if (oldTerm === term - 1) return true;
   const first = firstEventOfKind(during, 'stands', 'votes');
   return first !== undefined && (first.term === oldTerm + 1 || !firstEventOfKind(during, 'starts'));
 }
 
-/** Returns whether the member lost its leader or restarted, and then found the same leader in the same term. */
-function changesNothing({ member, outcome, oldTerm, oldLeader }: ElectionSpan): boolean {
-  if (!outcome) return false;
-  if (outcome.term !== null) return oldTerm !== null && outcome.term <= oldTerm;
-  // With PreVote, a hashicorp/raft member logs that it's a candidate although no new term begins.
-  return oldTerm !== null && outcome.leader === oldLeader && oldLeader !== member;
+/** Returns whether the span may lead to a later term. With PreVote, even a candidate can stay in its term. */
+function leavesTerm(span: ElectionSpan): boolean {
+  const { outcome, oldTerm, oldLeader } = span;
+  if (outcome?.term != null && oldTerm !== null) return outcome.term > oldTerm;
+  return !outcome || isDated(span) || outcome.leader !== oldLeader;
 }
 
 /** Returns whether there was no other leader between a log span and the next election with a known winner. */
@@ -151,21 +154,11 @@ function showsElection({ member, oldLeader, during, outcome, isLast }: ElectionS
 /** Creates an election whose winning term is in no log. */
 function electionWithoutTerm(spans: ElectionSpan[]): MergedElection {
   const termless = spans.filter(({ outcome }) => outcome?.term === null);
-  const best = termless.find(isWinner) ?? termless[0];
+  const best = termless.find(isWinner) ?? termless.find(isDated) ?? termless[0];
   const { era, oldTerm, during } = spans[0] as ElectionSpan;
   const outcome = best?.outcome ?? null;
   const ms = (outcome?.event ?? during[0])?.time?.ms ?? null;
-  return {
-    era,
-    term: null,
-    oldTerm,
-    leader: outcome?.leader ?? null,
-    previous: null,
-    outcome,
-    spans,
-    ms,
-    isFoundAgain: false,
-  };
+  return { era, term: null, oldTerm, leader: outcome?.leader ?? null, previous: null, outcome, spans, ms };
 }
 
 /** Adds each log span without terms to the election that is nearest in time, or makes it a new election. */

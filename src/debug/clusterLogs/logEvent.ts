@@ -135,6 +135,8 @@ export const ANY_ADDRESS = /^(?:0\.0\.0\.0|\[::\])?:\d+$/;
 /** A parsed log line, with its file, line number and time. */
 export interface LogEvent extends ParsedLogLine, Pick<LogLine, 'file' | 'line' | 'text'> {
   readonly time: LogTime | null;
+  /** The line names a leader at the time of its election (electionTimes.ts). */
+  readonly datesElection?: boolean;
 }
 
 /** Matches the rest of a line from its first proxy setting, in text or JSON. A proxy's address may contain a password. */

@@ -16,7 +16,7 @@ import {
   type MemberStatus,
   type RefusedVote,
 } from './report.ts';
-import { msBetween } from './spans.ts';
+import { msBetween, winsAgain } from './spans.ts';
 
 export interface Role {
   readonly role: MemberStatus['role'];
@@ -86,14 +86,11 @@ export function nextRole(system: LogSystem, member: MemberId, old: Role, event: 
     return { ...NO_ROLE, ...begins, leaderTerm: old.leaderTerm, isFirstExact: false };
   if (kind === 'leads' || kind === 'follows') {
     const leader = kind === 'leads' ? member : (peer ?? member);
-    if (hasLeader && leader === old.leader && term === old.term) return old;
+    if (hasLeader && leader === old.leader && term === old.term && !winsAgain(old.first, event)) return old;
     // A follower of hashicorp/raft doesn't log its term.
     const known = kind === 'leads' ? term : (event.term ?? null);
     const role = leader === member ? 'leader' : 'follower';
-    // A leader may have won long before, if it's known only by its message, or found again in the same term.
-    const isFoundAgain = known !== null && known === old.leaderTerm && role === 'follower';
-    const isFirstExact = event.leader === undefined && !isFoundAgain;
-    return { ...begins, role, leader, term: known, leaderTerm: known, isFirstExact };
+    return { ...begins, role, leader, term: known, leaderTerm: known, isFirstExact: !!event.datesElection };
   }
   // This line comes late, so it counts only if no other has said more.
   const mayLead = !old.last || (hasLeader && (old.leader ?? member) === member);
@@ -331,11 +328,7 @@ function commonestError(failures: readonly LogEvent[], last: LogEvent): readonly
   return [commonest?.[0] ?? 'other', commonest?.[1][0] ?? last];
 }
 
-function refusedVotes(
-  member: MemberId,
-  recent: readonly LogEvent[],
-  { role, leader, first, isFirstExact }: Role,
-): RefusedVote[] {
+function refusedVotes(member: MemberId, recent: readonly LogEvent[], { role, first }: Role): RefusedVote[] {
   // A candidate that the leader reaches becomes its follower.
   const kinds: readonly LogEventKind[] = ['refuses-vote', 'answered', 'votes'];
   const answers = recent.filter(({ kind, text }) => kinds.includes(kind) || text.includes('pipelining replication'));
@@ -343,7 +336,7 @@ function refusedVotes(
   return [...latest.values()].flatMap((event) => {
     const { kind, peer, refusal } = event;
     // The losers of an election go on asking for a moment.
-    const isLate = leader !== null && isFirstExact && (msBetween(first, event) ?? 0) <= PROBE_MS;
+    const isLate = (first?.kind === 'leads' || first?.kind === 'follows') && (msBetween(first, event) ?? 0) <= PROBE_MS;
     if (!peer || !refusal || isLate || (refusal === 'has-leader' && role !== 'leader' && role !== 'follower'))
       return [];
     const [voter, candidate] = kind === 'answered' ? [peer, member] : [member, peer];

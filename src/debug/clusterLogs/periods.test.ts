@@ -34,13 +34,14 @@ describe('a leader of etcd that is elected again', () => {
     expect(periods(follower)).toEqual(['2: 15 s', '3: 91 s', 'none: 1 s']);
     const { status, elections } = report(hears(type));
     expect(status).toMatchObject({ leadership: 'leader', leader: A, term: 3, isSinceExact: false, reason: null });
-    expect(elections.at(-1)?.evidence.map(({ line }) => line)).toEqual([2]);
+    expect(elections).toEqual([]);
   });
 
   it('leads from when the first follower knew it, in either order of the files', () => {
     const id = 'c'.repeat(16);
     const voter = [
       etcd(1, `raft.node: ${id} elected leader ${A} at term 2`),
+      etcd(5, `${id} [term: 2] received a MsgVote message with higher term from ${A} [term: 3]`),
       etcd(5, `raft.node: ${id} lost leader ${A} at term 3`),
       etcd(6, `raft.node: ${id} elected leader ${A} at term 3`),
     ];

@@ -87,7 +87,7 @@ export interface LoggedElection {
   /** The winner; null if nobody won or no log names the winner. */
   readonly leader: MemberId | null;
   readonly previous: MemberId | null;
-  /** The timestamp as written in a log, preferably the winner's. */
+  /** The timestamp as written in a log, preferably the winner's; null if no line shows when it happened. */
   readonly time: string | null;
   readonly cause: ElectionCause;
   readonly sign: ElectionSign;

@@ -57,6 +57,13 @@ const QUIET_MS = 60_000;
 export const msBetween = (a: LogEvent | undefined, b: LogEvent | undefined): number | null =>
   a?.time && b?.time ? b.time.ms - a.time.ms : null;
 
+/** Lines that are at most this far apart are about one moment. It's the default election timeout of both libraries. */
+export const SAME_MOMENT_MS = 1000;
+
+/** Returns whether both lines are wins, and different ones. A filter may have removed all lines between them. */
+export const winsAgain = (earlier: LogEvent | undefined, event: LogEvent): boolean =>
+  earlier?.kind === 'leads' && event.kind === 'leads' && (msBetween(earlier, event) ?? 0) > SAME_MOMENT_MS;
+
 export const firstEventOfKind = (lines: readonly LogEvent[], ...kinds: readonly LogEventKind[]): LogEvent | undefined =>
   lines.find(({ kind }) => kinds.includes(kind));
 
@@ -101,8 +108,10 @@ export function splitIntoElectionSpans(
     const leader = event.kind === 'leads' ? member : (event.peer ?? member);
     const term = event.term ?? (event.kind === 'leads' ? candidateTerm : null);
     const isRepeated = during.length === 0 && leader === known?.leader && (term === null || term === known.term);
-    if (isRepeated) return;
-    if (term !== null && term < highest) era++;
+    const isSecondWin = winsAgain(known?.event, event);
+    if (isRepeated && !isSecondWin) return;
+    // A member that was wiped can win the same term twice.
+    if (term !== null && (term < highest || (isSecondWin && term === known?.term))) era++;
     highest = term ?? highest;
     during.push(event);
     close({ leader, term, event, writer: member });

@@ -218,7 +218,8 @@ function lastCauseText(cluster: LoggedCluster): string {
   const { elections, status } = cluster;
   const last = elections.at(-1);
   if (!last || last.cause === 'unknown' || last.cause === 'first-start' || !isVague(status)) return '';
-  if (last.leader !== status.leader) return '';
+  // The leader may have won again, in an election that the logs don't show.
+  if (last.leader !== status.leader || (status.term !== null && status.term !== last.term)) return '';
   const cause = signText(cluster, last);
   return t`Before the last election: ${cause}`;
 }
