@@ -1,5 +1,6 @@
 // Reads a table as CSV, and changes some of its cells. All other bytes stay as they are, whatever the encoding.
-import { decodeLeniently, encodingOf } from './decodeText.ts';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { decodeLeniently, decodeText, encodingOf } from './decodeText.ts';
 
 export interface CellChange {
   readonly row: number;
@@ -9,7 +10,7 @@ export interface CellChange {
 }
 
 export interface CsvDocument {
-  /** The cells, without their quotes and surrounding spaces. A code page's letters beyond ASCII are U+FFFD. */
+  /** The cells, without their quotes and surrounding spaces. In a code page, each byte beyond ASCII is U+FFFD. */
   readonly rows: readonly (readonly string[])[];
   readonly withChanges: (changes: readonly CellChange[]) => Uint8Array<ArrayBuffer>;
 }
@@ -38,8 +39,13 @@ const unquoted = (cell: string): string =>
 
 /** Returns null if the file isn't CSV with this separator. */
 export function readCsv(bytes: Uint8Array, separator: ',' | ';' | '\t'): CsvDocument | null {
-  const rows = splitRows(decodeLeniently(bytes), separator);
   const encoding = encodingOf(bytes);
+  // Some bytes of a code page would pass for other letters in UTF-8, so all become one that never does.
+  const isCodePage = getBOMEncoding(bytes) === null && !decodeText(bytes).ok;
+  const rows = splitRows(
+    decodeLeniently(isCodePage ? bytes.map((byte) => (byte < 0x80 ? byte : 0xff)) : bytes),
+    separator,
+  );
   // The same rows are split again with one character for each byte, or for each two of UTF-16. That can be undone exactly.
   const shifts = encoding === 'utf-16le' ? [0, 8] : encoding === 'utf-16be' ? [8, 0] : [0];
   let units = '';

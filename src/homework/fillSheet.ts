@@ -3,8 +3,9 @@ import { t } from '../translations/translate.ts';
 import { sentences } from '../wording/text/richText.ts';
 import type { GradedStudent, Grades } from './grade.ts';
 import { type GradeSheet, type GradeSheetColumn, maximumProblem, pointsIn } from './gradeSheet.ts';
+import { otherRunText } from './gradeTable.ts';
 import { matchRows } from './matchRows.ts';
-import { isSameAsInSheet } from './sheetText.ts';
+import { asciiPart, isLatin, isReadable, saveAsUtf8Text } from './sheetText.ts';
 
 export interface FilledSheet {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -26,15 +27,29 @@ const titleKey = (text: string): string =>
       .match(/\p{L}|\p{N}+/gu) ?? []
   ).join(' ');
 
-/** Returns the one column with this title, with or without Canvas's `(id)`. Returns null if there are none or several. */
+/** The length of the longest stretch of characters beyond ASCII. */
+const longestGap = (text: string): number =>
+  (text.match(/[^ -~]+/g) ?? []).reduce((longest, gap) => Math.max(longest, gap.length), 0);
+
+/** What can't be read of a title may hide the name's accented letters and one sign, but no further word. */
+function isTitled(title: string, name: string): boolean {
+  if (isReadable(title)) return titleKey(title) === titleKey(name);
+  const hidesWord = !isLatin(name) || longestGap(title) > longestGap(name) + 1;
+  return !hidesWord && titleKey(asciiPart(title)) === titleKey(asciiPart(name));
+}
+
+/** Returns the one column with this title or Canvas's `(id)`, or both. Returns null if there are none or several. */
 export function columnNamed({ columns }: GradeSheet, name: string): GradeSheetColumn | null {
-  const [first, second] = columns.filter(({ title }) =>
-    [title, title.replace(/\(\d+\)$/, '')].some(
-      (one) => titleKey(one) === titleKey(name) || isSameAsInSheet(one.trim(), name.normalize()),
-    ),
-  );
+  const [first, second] = columns.filter(({ title }) => {
+    const [, bare = title, id] = /^(.*)(\(\d+\))$/s.exec(title) ?? [];
+    return name === title || name === id || isTitled(title, name) || isTitled(bare, name);
+  });
   return second ? null : (first ?? null);
 }
+
+/** Returns advice if the lecturer has to choose among titles that can't all be read. */
+export const adviseOnTitles = ({ columns }: GradeSheet): string | false =>
+  columns.some(({ title }) => !isReadable(title)) && saveAsUtf8Text();
 
 /** Returns null if the lecturer has to choose. A worksheet of Moodle is for one assignment, and doesn't name it. */
 export const obviousColumn = (sheet: GradeSheet, lessonTitle: string): GradeSheetColumn | null =>
@@ -63,7 +78,7 @@ export function fillSheet(
   let isComplete = true;
   const pointsOf = (one: GradedStudent): number => Math.round((100 * outOf * one.score) / one.outOf) / 100;
   for (const [i, graded] of students.entries()) {
-    const { source, isEdited } = graded;
+    const { source, isEdited, mayDiffer } = graded;
     const { file } = source;
     const skip = (why: string) => {
       notes.push({ file, message: sentences(t`Not entered.`, why) });
@@ -77,11 +92,14 @@ export function fillSheet(
       const name = student.name || student.id;
       const old = sheet.csv.rows[row]?.[index] ?? '';
       const isDifferent = /\p{N}/u.test(old) && pointsIn(old) !== points;
-      if (student.isLocked)
+      if (mayDiffer) skip(otherRunText());
+      else if (student.lock === 'unreadable')
+        skip(sentences(t`The sheet may say that this grade is locked.`, saveAsUtf8Text()));
+      else if (student.lock)
         skip(t`The grade of “${name}” can’t be changed. Unlock it in Moodle’s gradebook, or remove its override.`);
       else if (students.some((other, k) => pointsOf(other) !== points && rows[k]?.includes(student)))
         skip(t`Another file of this student has another score. Remove one, or enter the grade yourself.`);
-      else if (/[\p{L}\ufffd]/u.test(old)) skip(t`The cell says “${old}”, which stays.`);
+      else if (/\p{L}/u.test(old) || !isReadable(old)) skip(t`The cell says “${old}”, which stays.`);
       else if (isDifferent && !mayReplace) {
         differing.add(row);
         skip(t`“${name}” already has the grade ${old}, which stays. The file has earned ${points}.`);

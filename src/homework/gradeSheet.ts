@@ -1,9 +1,10 @@
 // Recognises the sheet that a lecturer has exported: Canvas's gradebook (lib/gradebook_exporter.rb), or Moodle's grading
 // worksheet (mod/assign/gradingtable.php).
-// In a sheet that was saved in a code page, a non-breaking space is U+FFFD.
+
 import { type CsvDocument, readCsv } from '../files/csvDocument.ts';
 import { t } from '../translations/translate.ts';
 import type { Platform } from './classFiles.ts';
+import { isWhole, mayBeSame, readablePart } from './sheetText.ts';
 
 export const MAX_SHEET_BYTES = 5_000_000;
 
@@ -19,8 +20,8 @@ export interface GradeSheetStudent {
   readonly id: string;
   /** Empty if the sheet has no names. */
   readonly name: string;
-  /** Moodle doesn't import this row's grade. */
-  readonly isLocked?: boolean;
+  /** Moodle doesn't import a locked row's grade. */
+  readonly lock?: 'locked' | 'unreadable' | undefined;
 }
 
 export interface GradeSheet {
@@ -35,9 +36,9 @@ export interface GradeSheet {
 
 /** Reads `2`, `2.50`, `2,50` and `1,000.00`, also in full-width characters. Returns NaN for anything else. */
 export function pointsIn(cell: string): number {
-  const digits = cell
+  const digits = readablePart(cell)
     .replace(/[\uff0c-\uff19]/g, (wide) => wide.normalize('NFKC'))
-    .replace(/[.,\s\ufffd](?=\d{3}[.,])/, '')
+    .replace(/[.,\s](?=\d{3}[.,])/, '')
     .replace(',', '.');
   return /^\d+(\.\d+)?$/.test(digits) ? Number(digits) : Number.NaN;
 }
@@ -65,10 +66,17 @@ export const maximumProblem = ({ title, maximum }: GradeSheetColumn): string | n
     ? t`The maximum of the column “${title}” is “${maximum}”, which can’t be read. Write it as a plain number, such as 10.`
     : null;
 
-/** Under “Grade can be changed”, in the lecturer's language. The last is 否. A code page's ã is U+FFFD. */
-const NO = /^(?:no|non|n[ã\ufffd]o|nein|nee|nej|nie|нет|いいえ|\u5426)$/i;
+/** Under “Grade can be changed”, in the lecturer's language. The last is 否. */
+const NO = ['no', 'non', 'não', 'nein', 'nee', 'nej', 'nie', 'нет', 'いいえ', '\u5426'];
 
-const indexOf = (cells: readonly string[], title: RegExp): number => cells.findIndex((cell) => title.test(cell));
+function readLock(cells: readonly string[]): GradeSheetStudent['lock'] {
+  if (cells.some((cell) => NO.includes(cell.toLowerCase()))) return 'locked';
+  const mayBeNo = (cell: string): boolean => !isWhole(cell) && NO.some((word) => mayBeSame(cell, word));
+  return cells.some(mayBeNo) ? 'unreadable' : undefined;
+}
+
+const indexOf = (cells: readonly string[], title: RegExp): number =>
+  cells.findIndex((cell) => title.test(readablePart(cell)));
 
 /** A row with more cells than the header has a separator in a cell, so its columns can't be trusted. */
 function studentsBelow(
@@ -91,7 +99,7 @@ function canvasSheet(csv: CsvDocument): GradeSheet | null {
   );
   const titles = csv.rows[header];
   if (!titles) return null;
-  const maxima = csv.rows.find((cells) => indexOf(cells, /^Points[\s\ufffd]Possible$/i) >= 0) ?? [];
+  const maxima = csv.rows.find((cells) => indexOf(cells, /^Points\sPossible$/i) >= 0) ?? [];
   // Totals have “(read only)” for a maximum. One with a digit, such as 5E+01, is a number that can't be read.
   const open = titles
     .map((title, index) => ({ index, title, maximum: maxima[index] ?? '' }))
@@ -115,11 +123,11 @@ function moodleSheet(csv: CsvDocument): GradeSheet | null {
   const titles = csv.rows[header] ?? [];
   const idColumn = Math.max(0, indexOf(titles, /^Identifier$/i));
   const columnOf = (title: RegExp, otherwise: number) => (isEnglish(titles) ? indexOf(titles, title) : otherwise);
-  const listed = studentsBelow(csv, header, idColumn, idCell, [columnOf(/^Full[\s\ufffd]name$/i, 1)]);
+  const listed = studentsBelow(csv, header, idColumn, idCell, [columnOf(/^Full\sname$/i, 1)]);
   const [first = [], ...others] = listed.map(({ row }) => csv.rows[row] ?? []);
   const isSameForAll = (i: number) => others.every((cells) => cells[i] === first[i]);
   const maximum = columnOf(
-    /^Maximum[\s\ufffd]grade$/i,
+    /^Maximum\sgrade$/i,
     first.findLastIndex((cell, i) => pointsIn(cell) > 0 && isSameForAll(i)),
   );
   // A scale takes the maximum's place, with one item in each line.
@@ -134,12 +142,10 @@ function moodleSheet(csv: CsvDocument): GradeSheet | null {
   const points = maxima.find((cell) => pointsIn(cell) >= 0);
   const columns = [{ index, title: titles[index] ?? '', maximum: points ?? maxima[0] ?? '' }];
   // The state of a marking workflow can come between the maximum and the lock.
-  const locks = [1, 2].map((offset) =>
-    columnOf(/^Grade[\s\ufffd]can[\s\ufffd]be[\s\ufffd]changed$/i, maximum + offset),
-  );
+  const locks = [1, 2].map((offset) => columnOf(/^Grade\scan\sbe\schanged$/i, maximum + offset));
   const students = listed.map((one) => ({
     ...one,
-    isLocked: locks.some((i) => NO.test(csv.rows[one.row]?.[i] ?? '')),
+    lock: readLock(locks.map((i) => csv.rows[one.row]?.[i] ?? '')),
   }));
   // The group follows the status. That follows the id, and the name and e-mail address if the sheet has them.
   const afterStatus = [...titles.keys()].slice(Math.max(0, indexOf(first.slice(0, index), /@.+\./)) + 2, index);

@@ -1,9 +1,34 @@
-// Compares a grade sheet's texts with others. If Excel has saved the sheet in a code page, its characters beyond ASCII are U+FFFD.
+// Compares a grade sheet's texts with others. If Excel has saved the sheet in a code page, only its ASCII can be read, and
+// the rest proves nothing.
+import { t } from '../translations/translate.ts';
 
-/** The letters and punctuation that take one byte in a code page for Latin letters. */
-const ONE_BYTE = /[\u00a0-\u024f\u2013-\u2026]/;
+/** Replaces each byte that can't be read by a space. */
+export const readablePart = (text: string): string => text.replaceAll('\ufffd', ' ');
 
-/** Whether two texts are equal, if each U+FFFD in the sheet's stands for one such character. */
-export const isSameAsInSheet = (inSheet: string, text: string): boolean =>
-  inSheet.length === text.length &&
-  inSheet.split('').every((one, i) => one === text[i] || (one === '\ufffd' && ONE_BYTE.test(text.charAt(i))));
+export const isReadable = (text: string): boolean => readablePart(text) === text;
+
+/** Excel writes `?` for a letter that the code page lacks. */
+export const isWhole = (word: string): boolean => isReadable(word) && !word.includes('?');
+
+/** Returns what would be readable of any text, in any code page. */
+export const asciiPart = (text: string): string => text.normalize().replace(/[^ -~]/gu, ' ');
+
+const asciiLetters = (text: string): string =>
+  asciiPart(text)
+    .toLowerCase()
+    .replace(/[^a-z\d]/g, '');
+
+/** Whether its ASCII is most of what a text says. Another script hides whole words. */
+export const isLatin = (text: string): boolean => !/(?!\p{Script=Latin})\p{L}/u.test(text);
+
+/** Whether what is readable allows a cell to be this text. In GBK, a character's second byte can look like a letter. */
+export function mayBeSame(cell: string, text: string): boolean {
+  const read = (written: string): string[] =>
+    (isLatin(text) ? [written] : [written, written.replace(/(?<=[^ -~])[a-z]/gi, '')]).map(asciiLetters);
+  return read(cell).some((letters) => read(text).includes(letters));
+}
+
+/** Whether enough of a name is readable to tell a student by it. */
+export const hasThreeLetters = (name: string): boolean => asciiLetters(name).length >= 3;
+
+export const saveAsUtf8Text = (): string => t`Save the sheet as “CSV UTF-8”, so that all its letters can be read.`;

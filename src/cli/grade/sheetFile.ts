@@ -1,7 +1,8 @@
 // Reads the sheet that `--sheet` names, and writes its copy with the grades.
+
 import { writeFileSync } from 'node:fs';
 import { printable, printableLines } from '../../files/printable.ts';
-import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../homework/fillSheet.ts';
+import { adviseOnTitles, columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../homework/fillSheet.ts';
 import type { Grades } from '../../homework/grade.ts';
 import {
   MAX_SHEET_BYTES,
@@ -10,6 +11,7 @@ import {
   readGradeSheet,
   scaleText,
 } from '../../homework/gradeSheet.ts';
+import { sentences } from '../../wording/text/richText.ts';
 import { UsageError } from '../shell/program.ts';
 import { readFileBytes } from '../shell/readFile.ts';
 
@@ -34,7 +36,8 @@ export function openSheet(
   if (sheet.columns.length === 0) throw new UsageError(`${printable(name)}: ${scaleText()}`);
   const column = options.column === null ? obviousColumn(sheet, lessonTitle) : columnNamed(sheet, options.column);
   const titles = sheet.columns.map(({ title }) => `\n  ${title}`).join('');
-  if (!column) throw new UsageError(printableLines(`${name}: Name one of these columns with --column:${titles}`));
+  const advice = sentences(adviseOnTitles(sheet), 'Name one of these columns with --column:');
+  if (!column) throw new UsageError(printableLines(`${name}: ${advice}${titles}`));
   const problem = maximumProblem(column);
   if (problem) throw new UsageError(printable(`${name}: ${problem}`));
   const [, out] = sheetPaths(name, options.out);

@@ -1,11 +1,13 @@
 // Lets the lecturer choose the sheet from Canvas or Moodle, and save it with the grades.
+
 import { Download } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
+import { adviseOnTitles, columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
 import type { Grades } from '../../../homework/grade.ts';
 import { notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
+import { sentences } from '../../../wording/text/richText.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -24,7 +26,10 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
   const column = sheet && ((chosenTitle && columnNamed(sheet, chosenTitle)) || obviousColumn(sheet, grades.title));
   const mayReplace = replaced?.column === column && replaced.grades === grades;
   const filled = sheet && column && fillSheet(sheet, column, grades, mayReplace);
-  const question = sheet?.columns.length === 0 ? scaleText() : t`Which column of the sheet is for this homework?`;
+  const question =
+    sheet?.columns.length === 0
+      ? scaleText()
+      : sentences(t`Which column of the sheet is for this homework?`, sheet !== null && adviseOnTitles(sheet));
   const heading = t`Grades for ${platform}`;
   return (
     <section aria-label={heading}>
