@@ -1,9 +1,12 @@
 // Grades the files of a class against the lecturer's assignment. The page and the shell both use this.
 
+import { hasInexactLine } from '../links/formerRun.ts';
 import { migrateMoves } from '../links/migration.ts';
-import { ENGINE_VERSION, LAST_MIGRATED_ENGINE } from '../model/base/version.ts';
+import { ENGINE_VERSION, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
+import { withoutLinesByHand } from '../model/scenario/byHand.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
+import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
@@ -33,6 +36,8 @@ export interface GradedStudent {
   readonly source: HandInFile;
   readonly submitter: Submitter | null;
   readonly isEdited: boolean;
+  /** The student may have seen another run than the one that was graded, so no sheet gets the score. */
+  readonly mayDiffer: boolean;
   readonly score: number;
   /** How many tasks the student's version of the lesson has. */
   readonly outOf: number;
@@ -81,7 +86,9 @@ export function gradesTitle(assignment: Assignment, files: readonly HandInFile[]
 interface Marking {
   readonly tasks: readonly Task[];
   /** Gives one mark for each task, or null if the student's version lacks it, and a remark if that version has other tasks. */
-  readonly marksOf: (handIn: HandIn) => Promise<{ marks: readonly (Mark | null)[]; remarks: readonly string[] }>;
+  readonly marksOf: (
+    handIn: HandIn,
+  ) => Promise<{ marks: readonly (Mark | null)[]; remarks: readonly string[]; mayDiffer: boolean }>;
 }
 
 /** Throws if the assignment can't be graded. */
@@ -93,6 +100,7 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       marksOf: async ({ code }) => ({
         marks: await inTurn(exercises, (one) => markExercise(engine, one, code[one.rule]?.trimEnd() ?? '')),
         remarks: [],
+        mayDiffer: false,
       }),
     };
   }
@@ -121,6 +129,7 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       });
       return {
         marks: tasks.map(({ label }) => marks[labels.indexOf(label)] ?? null),
+        mayDiffer: mayHaveRunDifferently(lesson, handIn),
         remarks:
           taskKinds(lesson) === taskKinds(example)
             ? []
@@ -128,6 +137,13 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       };
     },
   };
+}
+
+/** Whether an earlier engine may have shown the student another run than today's. */
+function mayHaveRunDifferently(lesson: Scenario, { engine, answers }: HandIn): boolean {
+  if (!needsMigration(engine) || answers.length === 0) return false;
+  const moves = answers.flatMap((answer) => answer.moves);
+  return hasInexactLine([scenarioSourceText(withoutLinesByHand(lesson)), 'by hand', ...moves].join('\n'));
 }
 
 async function inTurn<T>(items: readonly T[], mark: (item: T) => Promise<Mark>): Promise<Mark[]> {
@@ -163,7 +179,7 @@ export async function gradeFiles(
     const { handIn, isEdited } = read;
     const mismatch = assignmentMismatch(assignment, currentLesson(assignment, handIn));
     if (mismatch !== null) throw new GradingError(mismatch);
-    const { marks, remarks: aboutVersion } = await marksOf(handIn);
+    const { marks, remarks: aboutVersion, mayDiffer } = await marksOf(handIn);
     // A goal has a remark if its moves have failed. Moves that reach their goals need no warning about the version.
     const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
     const remarks = [
@@ -182,6 +198,7 @@ export async function gradeFiles(
       name: tidyName(handIn.name),
       source,
       isEdited,
+      mayDiffer,
       score,
       outOf: results.filter((result) => result !== null).length,
       results,

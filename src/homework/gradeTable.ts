@@ -17,6 +17,9 @@ function ownerOf({ submitter, name, source }: GradedStudent): string {
   return `${name.toLowerCase()}/${source.file.replace(/ ?\(\d+\)(?=\.\w+$)/, '')}`;
 }
 
+export const otherRunText = (): string =>
+  t`The student used an earlier version of Raft Playground, which may have shown another run. The score is for today’s run, so check it, or grade the file with that version.`;
+
 export function flaggedRows({ students }: Grades): (GradedStudent & { readonly flags: readonly Flag[] })[] {
   const keys = students.map((student) => ({ student, name: student.name.toLowerCase(), owner: ownerOf(student) }));
   return keys.map(({ student, name, owner }) => {
@@ -24,6 +27,7 @@ export function flaggedRows({ students }: Grades): (GradedStudent & { readonly f
     const sharesName = keys.some((other) => other.name === name && other.student !== student);
     const flags = [
       student.isEdited && { label: t`edited`, remark: t`The file was edited after it was saved.` },
+      student.mayDiffer && { label: t`other run`, remark: otherRunText() },
       sharesName && { label: t`same name`, remark: t`Another file has the same student’s name.` },
       first !== student && {
         label: t`second file`,

@@ -1,10 +1,15 @@
 // Homework from before engine 10 keeps its grades, although lines of its lesson mean something else today.
+
 import { expect, it } from 'vitest';
 import { startGradingEngine } from '../cli/grade/localEngine.ts';
 import { migrateLesson } from '../links/migration.ts';
 import { textRevision } from '../links/studentLink.ts';
+import { withoutComments } from '../scenario/sourceText.ts';
 import { ownAssignment } from './assignment.ts';
+import { fillSheet } from './fillSheet.ts';
 import { gradeFiles } from './grade.ts';
+import { readGradeSheet } from './gradeSheet.ts';
+import { gradesJson } from './gradeTable.ts';
 import { handInText, readHandIn } from './handIn.ts';
 
 /** Before engine 10, `partition leader` left every server alone. */
@@ -31,12 +36,16 @@ goal Crash the servers. {
 
 const engine = await startGradingEngine('lesson');
 
-async function scoreOf(lesson: string, seen: string, version: number, choice: number, moves: string[] = []) {
+function gradeOne(lesson: string, seen: string, version: number, choice: number, moves: string[] = []) {
   const answers = [{ stop: 1, choice, moves: [] }, ...(moves.length > 0 ? [{ stop: 2, moves }] : [])];
-  const named = { id: null, title: '', revision: textRevision(seen), seed: 1 };
+  const named = { id: null, title: '', revision: textRevision(withoutComments(seen)), seed: 1 };
   const file = { ...JSON.parse(handInText({ name: 'A', lesson: named, answers, code: {} })), engine: version };
   const read = readHandIn(Buffer.from(JSON.stringify(file)));
-  const { students, notGraded } = await gradeFiles(ownAssignment(lesson)!, [{ file: 'a.json', read }], engine);
+  return gradeFiles(ownAssignment(lesson)!, [{ file: 'A_1_assignsubmission_file/a.json', read }], engine);
+}
+
+async function scoreOf(...args: Parameters<typeof gradeOne>) {
+  const { students, notGraded } = await gradeOne(...args);
   return students[0]?.score ?? notGraded[0]?.message;
 }
 
@@ -61,4 +70,20 @@ it('moves keep their meaning', async () => {
 it('a lesson’s file with a line that is an error today still grades the old files', async () => {
   const lesson = `${LESSON}stop the leader\n`;
   expect(await scoreOf(lesson, lesson, 9, 2)).toBe(1);
+});
+
+it.each([
+  ['await majority.term = 1', 9, true],
+  ['if leader majority { wait 0 }', 9, true],
+  ['await majority.term = 1', 10, false],
+  ['wait 0', 9, false],
+])('after “%s” in engine %i, the grader can’t replay what the student saw: %s', async (line, version, isFlagged) => {
+  const lesson = LESSON.replace('await leader', `await leader\n${line}`);
+  for (const given of version === 9 ? [lesson, migrateLesson(lesson)] : [lesson]) {
+    const grades = await gradeOne(given, lesson, version, 2);
+    const sheet = readGradeSheet(Buffer.from('Identifier,Full name,Grade\nP 1,A,'))!;
+    const { isComplete, bytes } = fillSheet(sheet, sheet.columns[0]!, grades);
+    expect(gradesJson(grades).students[0]?.remarks.join().includes('another run')).toBe(isFlagged);
+    expect([isComplete, /,\d$/.test(Buffer.from(bytes).toString())]).toEqual([!isFlagged, !isFlagged]);
+  }
 });

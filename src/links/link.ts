@@ -13,6 +13,7 @@ import type { Scenario } from '../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../scenario/forStudents.ts';
 import { type ParseResult, parse } from '../scenario/parse.ts';
+import { MAX_REWRITTEN_CHARS, sentLength } from '../scenario/sentLength.ts';
 import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { decodeChartFields, encodeChartFields } from './chartFields.ts';
 import { decodeBreakpoints, encodeBreakpoints } from './linkBreakpoints.ts';
@@ -129,11 +130,11 @@ export function decodeLink(hash: string): DecodedLink {
   const texts =
     s === undefined
       ? candidateDecodings(t ?? '')
-      : [decompressText(s, SCENARIO_LIMITS.text)].filter((text) => text !== null);
+      : [decompressText(s, MAX_REWRITTEN_CHARS)].filter((text) => text !== null);
   if (texts.length === 0) return damaged({ code: s === undefined ? 'text-cut' : 'bad-packing' });
   const text = chooseScenarioText(texts, k);
   if (text === undefined) return damaged({ code: 'text-changed' });
-  if (text.length > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
+  if (sentLength(text) > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
   if (p === null && text === '') return withoutScenario(Object.keys(fields));
   return {
     ok: true,

@@ -1,19 +1,24 @@
 // What was stored before engine 10 keeps its run.
+
 import { expect, it } from 'vitest';
 import { bySuite, LONG } from '../../scripts/suites.ts';
 import { builtInScenario } from '../content/builtInScenario.ts';
+import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
+import { buildQuiz } from '../content/lessons/quiz.ts';
+import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import { runTrial } from '../engine/trials/trial.ts';
-import { DEFAULT_SETUP } from '../model/scenario/setup.ts';
+import { DEFAULT_SETUP, SCENARIO_LIMITS } from '../model/scenario/setup.ts';
+import { parse } from '../scenario/parse.ts';
+import { withoutComments } from '../scenario/sourceText.ts';
 import { formerScript } from './formerScripts.fixture.ts';
-import { DEFAULT_LINK_VIEW } from './link.ts';
+import { DEFAULT_LINK_VIEW, decodeLink, encodeLink } from './link.ts';
 import { LINKED_TEXTS } from './linkedTexts.ts';
-import { migrateLesson, migrateLink, migrateMoves, migrateText } from './migration.ts';
+import { keepsFormerRun, migrateLesson, migrateLink, migrateMoves, migrateText } from './migration.ts';
 import { formerRevision, lessonRevision } from './studentLink.ts';
 
 it.each([
   ['partition n1, n2', 'partition n1, n2 | n3'],
-  ['partition leader  # alone', 'partition n1 | n2 | n3  # alone'],
   ['partition n1, n2 | n2, n3', 'partition n1, n2 | n3'],
   ['partition n1 | followers', 'partition n1 | followers | any rest | any rest'],
   ['cut n1, n2 <> rest', 'cut n1, n2 <> servers'],
@@ -22,14 +27,64 @@ it.each([
   ['crash n1 servers; pause n2 followers', 'crash n1, servers; pause n2, followers'],
   ['call clients put x 1', 'call c1 put x 1'],
   ['stop the leader', 'stop "the leader"'],
-  ['if leader majority { heal }', 'if leader n1, n2 { heal }  # was: leader majority'],
+  ['if leader majority { heal }', 'if leader n1, n2 { heal }'],
   ['if count of any down = 0 { crash n3 }', null],
   ['note crash all followers', null],
   ['let old = leader; cut $old <> rest; link all loss 5%; partition majority | rest', null],
   ['expect value x=1 on majority', null],
 ])('migrates %s', (line, explicit) => {
   const start = 'raft 1\nnodes 3  clients 2\n';
-  expect(migrateText(start + line)).toBe(start + (explicit ?? line));
+  expect(migrateText(start + line)).toBe(start + (explicit ? `${explicit}  # was: ${line}` : line));
+});
+
+it.each([
+  ['  partition leader  # alone', '  partition n1 | n2 | n3  # alone  # was: partition leader'],
+  [
+    'crash all; rule mayCommit {\nreturn true;\n}',
+    'crash all, clerks; rule mayCommit {  # was: crash all; rule mayCommit {\nreturn true;\n}',
+  ],
+  [
+    'vary nodes 3 | nodes 5\npartition leader',
+    'vary nodes 3 | nodes 5\npartition leader | any rest | any rest | any rest | any rest | any rest  # was: partition leader',
+  ],
+])('keeps the comment, the code or the rows of %s', (lines, explicit) => {
+  const start = `raft 1\n${lines.startsWith('vary') ? '' : 'nodes 3\n'}`;
+  expect(migrateText(start + lines)).toBe(start + explicit);
+  expect(parse(start + explicit).ok).toBe(true);
+});
+
+it('applies the limit on size to the text as it was sent', () => {
+  const sent = `raft 1\nnodes 25\n${'partition leader, c1\nwait 9\n'.repeat(330)}`;
+  const link = migrateLink({
+    engine: 9,
+    preset: null,
+    text: sent,
+    cursor: null,
+    view: DEFAULT_LINK_VIEW,
+    fingerprint: null,
+  });
+  expect(link.text.length).toBeGreaterThan(SCENARIO_LIMITS.text);
+  expect(parse(link.text).ok).toBe(true);
+  expect(decodeLink(encodeLink({ ...link, engine: 10 }))).toMatchObject({ link: { text: link.text } });
+  expect(parse(link.text + '# A comment.\n'.repeat(8000))).toMatchObject({ errors: [{ code: 'long-scenario' }] });
+});
+
+it.each([
+  ['await value x=1 on majority', false],
+  ['if leader majority { heal }', false],
+  ['if answer all = ok { crash n1 }', false],
+  ['crash any all', false],
+  ['cut leader > any rest', false],
+  ['call any 2 clients get x', false],
+  ['let a = all; call $a get x', false],
+  ['let a = c1, c2; let a = c2; call $a get x', false],
+  ['partition majority | n1 | rest', false],
+  ['expect value x=1 on majority', true],
+  ['let a = c1, c2; call $a get x', true],
+  ['crash any follower; partition leader | followers; partition n1 | majority', true],
+])('knows whether the migration repeats the run of %s: %s', (line, isExact) => {
+  const migrated = migrateLesson(`raft 1\nnodes 3  clients 2\n${line}\nstop Look.\n`);
+  expect([keepsFormerRun(migrated), keepsFormerRun(withoutComments(migrated))]).toEqual([isExact, isExact]);
 });
 
 /** The start of each `formerScript`'s fingerprint at 2,400 ms, as release 1.2.8 has computed it. */
@@ -65,16 +120,25 @@ it('changes no text that was ever built in', LONG, () => {
   for (const { text } of Object.values(LINKED_TEXTS).flat()) expect(migrateText(text)).toBe(text);
 });
 
+it('repeats the run of every lesson and test that was ever built in', LONG, () => {
+  const lessons = LESSONS.flatMap(({ id }) => LINKED_TEXTS[id] ?? []);
+  const tests = QUIZ_CHAPTERS.flatMap(({ id }) =>
+    QUIZ_EDITIONS.flatMap((edition) => [1, 2, 3].map((seed) => buildQuiz(id, seed, edition))),
+  );
+  for (const { text } of [...lessons, ...tests]) expect(keepsFormerRun(text), text).toBe(true);
+});
+
 it.each([
   [1, 'crash all'],
   [2, 'crash all, clerks'],
   [9, 'crash all, clerks'],
   [10, 'crash all'],
 ])('a link of engine %i has the line %s', (engine, line) => {
+  const was = line === 'crash all' ? '' : '  # was: crash all';
   const link = { engine, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
-  expect(migrateLink({ ...link, preset: null, text: 'raft 1\ncrash all' }).text).toBe(`raft 1\n${line}`);
+  expect(migrateLink({ ...link, preset: null, text: 'raft 1\ncrash all' }).text).toBe(`raft 1\n${line}${was}`);
   const added = migrateLink({ ...link, preset: 'leader-crash', text: 'by hand\n@5 crash all\n' });
-  expect(added).toMatchObject({ preset: 'leader-crash', text: `by hand\n@5 ${line}\n` });
+  expect(added).toMatchObject({ preset: 'leader-crash', text: `by hand\n@5 ${line}${was.replace(':', ': @5')}\n` });
   expect(migrateMoves(['@5.1 crash all'], engine, DEFAULT_SETUP)).toEqual([`@5.1 ${line}`]);
 });
 
@@ -83,6 +147,6 @@ it('a migrated lesson names its former revision, until it is edited', () => {
   const migrated = migrateLesson(text);
   expect(formerRevision(builtInScenario(migrated))).toBe(lessonRevision(builtInScenario(text)));
   const edited = builtInScenario(migrated.replace('down.', 'gone.'));
-  expect(formerRevision(edited)).toBe(lessonRevision(edited));
+  expect(formerRevision(edited)).not.toBe(lessonRevision(builtInScenario(text)));
   expect(migrateLesson(migrated)).toBe(migrated);
 });

@@ -15,7 +15,9 @@ import { printCommand } from '../scenario/printCommand.ts';
 import { printCondition } from '../scenario/printCondition.ts';
 import { printSelection } from '../scenario/printValues.ts';
 import { type Phrase, setupCounts } from '../scenario/reader.ts';
-import { applyEdits, type Edit } from '../scenario/sourceText.ts';
+import { WAS_COMMENT } from '../scenario/sentLength.ts';
+import { applyEdits, type Edit, withoutComments } from '../scenario/sourceText.ts';
+import { hasInexactLine, INEXACT_LINE, listVariables, type Variables } from './formerRun.ts';
 import { type Link, textOfLink } from './link.ts';
 import { formerRevision, textRevision, withFormerRevision } from './studentLink.ts';
 
@@ -37,8 +39,12 @@ export function migrateLesson(text: string): string {
   const former = original.ok
     ? formerRevision(original.scenario)
     : textRevision(text.split(/^\s*by\s+hand\b/im)[0] ?? '');
-  return withFormerRevision(read.scenario, former).source ?? migrated;
+  const marked = withFormerRevision(read.scenario, former).source ?? migrated;
+  return hasInexactLine(text) ? `${marked.trimEnd()}\n${INEXACT_LINE}\n` : marked;
 }
+
+/** Whether this text runs today as it did before engine 10, or as the text that it was migrated from. */
+export const keepsFormerRun = (text: string): boolean => migrateText(text) === text && !hasInexactLine(text);
 
 /** Migrates a student's moves, which are lines of `by hand`. */
 export function migrateMoves(moves: readonly string[], engine: number, setup: Setup): string[] {
@@ -54,8 +60,7 @@ interface Context {
   /** The setup with the most processes. The rows of a `vary` line may have others. */
   readonly setup: Setup;
   readonly hasRows: boolean;
-  /** The selections that `let` lines store in each variable. */
-  readonly variables: ReadonlyMap<string, readonly SelectorList[]>;
+  readonly variables: Variables;
 }
 
 /** Returns the text with explicit lines. All lines keep their numbers, and a second migration changes nothing. */
@@ -63,7 +68,20 @@ export function migrateText(text: string): string {
   const setups = setupsOf(text).toSorted((a, b) => processesOf(b).length - processesOf(a).length);
   const setup = setups[0] as Setup;
   const hasRows = setups.some((row) => JSON.stringify(processesOf(row)) !== JSON.stringify(processesOf(setup)));
-  return rewrite(text, { setup, hasRows }, listPhrases);
+  const explicit = rewrite(text, { setup, hasRows }, listPhrases);
+  return explicit === text ? text : withSendersWords(explicit, text);
+}
+
+/** Ends each rewritten line with a comment that has the sender's line. */
+function withSendersWords(explicit: string, sent: string): string {
+  const lines = explicit.split('\n');
+  const bareLines = withoutComments(explicit).split('\n');
+  const commented = sent.split('\n').map((sentLine, i) => {
+    const line = lines[i] ?? '';
+    const words = sentLine.slice(0, sentLine.length - (line.length - (bareLines[i]?.length ?? 0))).trim();
+    return line === sentLine ? line : `${line.trimEnd()}${WAS_COMMENT}${words}`;
+  });
+  return commented.join('\n');
 }
 
 function rewrite(text: string, given: Omit<Context, 'variables'>, list: (text: string) => readonly Phrase[]): string {
@@ -79,16 +97,6 @@ function rewrite(text: string, given: Omit<Context, 'variables'>, list: (text: s
   return current;
 }
 
-function listVariables(phrases: readonly Phrase[], text: string): Context['variables'] {
-  const variables = new Map<string, SelectorList[]>();
-  for (const phrase of phrases) {
-    if (phrase.kind !== 'selection') continue;
-    const name = /\blet\s+(\w+)\s*=\s*$/i.exec(text.slice(Math.max(0, phrase.start - 60), phrase.start))?.[1];
-    if (name) variables.set(name, [...(variables.get(name) ?? []), phrase.selection]);
-  }
-  return variables;
-}
-
 /** A space always separated two selectors, and `stop the leader` showed a text. */
 function separateWords(phrases: readonly Phrase[]): Edit[] {
   return phrases.flatMap((phrase): Edit[] => {
@@ -97,16 +105,12 @@ function separateWords(phrases: readonly Phrase[]): Edit[] {
   });
 }
 
-/** A check drew its servers, which no line can do now. One that can't count gets names, and a comment keeps its words. */
-function replaceDraws(phrases: readonly Phrase[], { setup }: Context, text: string): Edit[] {
-  return phrases.flatMap((phrase): Edit[] => {
-    if (phrase.kind !== 'check' || listUncountedDraws(phrase.condition).length === 0) return [];
-    const lineEnd = `${text}\n`.indexOf('\n', phrase.end);
-    return [
-      { ...phrase, text: printCondition(withNamesForDraws(phrase.condition, setupCounts(setup))) },
-      { start: lineEnd, end: lineEnd, text: `  # was: ${text.slice(phrase.start, phrase.end)}` },
-    ];
-  });
+/** A check drew its servers, which no line can do now. One that can't count gets names. */
+function replaceDraws(phrases: readonly Phrase[], { setup }: Context): Edit[] {
+  return phrases
+    .filter((phrase) => phrase.kind === 'check')
+    .filter(({ condition }) => listUncountedDraws(condition).length > 0)
+    .map((check) => ({ ...check, text: printCondition(withNamesForDraws(check.condition, setupCounts(setup))) }));
 }
 
 function spellOutSelections(phrases: readonly Phrase[], context: Context, text: string): Edit[] {

@@ -38,6 +38,7 @@ import {
   unexpectedToken,
 } from './reader.ts';
 import { checkProcessId, isSelectorStart } from './selectors.ts';
+import { sentLength } from './sentLength.ts';
 import { readSetupLine, SETUP_WORDS, type SetupParseState } from './setupLines.ts';
 import { normalizeCharacters } from './spelling.ts';
 import {
@@ -228,9 +229,8 @@ function hasHeader(text: string): boolean {
 /** Returns an error if the text is too large. This check runs first, to limit the parser's work. */
 function sizeError(text: string): ScenarioError | null {
   const first = { line: 1, column: 1, length: 1 };
-  if (text.length > SCENARIO_LIMITS.text) {
-    return { ...first, code: 'long-scenario', most: SCENARIO_LIMITS.text, count: text.length };
-  }
+  const count = sentLength(text);
+  if (count > SCENARIO_LIMITS.text) return { ...first, code: 'long-scenario', most: SCENARIO_LIMITS.text, count };
   const lines = text.split('\n').length;
   return lines > SYNTAX_LIMITS.lines ? { ...first, code: 'many-lines', most: SYNTAX_LIMITS.lines, count: lines } : null;
 }

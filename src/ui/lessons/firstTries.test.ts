@@ -8,6 +8,7 @@ import { reportTrial } from '../../engine/trials/trial.ts';
 import { COMMENTED_TEXT, LESSON, LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { findRightChoice, type LessonEngine, markAnswer, solutionMoves } from '../../homework/marks.ts';
 import { decodeLink, encodeLink, textOfLink } from '../../links/link.ts';
+import { migrateLesson } from '../../links/migration.ts';
 import { lessonRevision, studentLink, textRevision } from '../../links/studentLink.ts';
 import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { lessonTexts } from '../announcer/lessonTexts.ts';
@@ -63,7 +64,10 @@ it('keeps the first choice from the click on, also across a reload', async () =>
   expect(state().lessonHelp.choice).toBe(1);
   help(0);
   await session.jump(['answer'], true);
-  expect([state().lessonHelp.choice, tries()]).toEqual([1, [{ stop: 2, choice: 2, right: 1, moves: [] }]]);
+  expect([state().lessonHelp.choice, tries()]).toEqual([
+    1,
+    [{ stop: 2, choice: 2, right: 1, moves: [], engine: ENGINE_VERSION }],
+  ]);
   expect(questionResults(state()).map(({ isRight }) => isRight)).toEqual([false, false]);
 });
 
@@ -71,7 +75,7 @@ it('counts a question as skipped once its answer was shown', async () => {
   await (await page(LESSON_TEXT, 2)).session.jump(['answer'], true);
   const { help, tries } = await page(LESSON_TEXT, 2);
   help(0);
-  expect(tries()).toEqual([{ stop: 2, moves: null, right: 1 }]);
+  expect(tries()).toEqual([{ stop: 2, moves: null, right: 1, engine: ENGINE_VERSION }]);
 });
 
 it('keeps the moves that reach a goal', async () => {
@@ -90,7 +94,7 @@ it('gives no credit for a solution that the page has played', async () => {
   help(null, 1);
   await session.solve();
   await session.jump(['reached'], true);
-  expect(tries()).toEqual([{ stop: 3, moves: null }]);
+  expect(tries()).toEqual([{ stop: 3, moves: null, engine: ENGINE_VERSION }]);
 });
 
 it('tells a try that was made from one that was given up, also after a reload', async () => {
@@ -289,9 +293,9 @@ it('counts an earlier release’s tries in the link without comments, and no loa
   ] as const) {
     stored.clear();
     saveAttempt({ ...here, tries: [answer(2, 2)] });
-    expect(tries()).toEqual([answer(2, 2)]);
+    expect(tries()).toMatchObject([answer(2, 2)]);
     importAttempts([{ ...loaded, tries: [answer(2, 1), answer(4, 1)] }]);
-    expect(tries()).toEqual([answer(2, 2), answer(4, 1)]);
+    expect(tries()).toMatchObject([answer(2, 2), answer(4, 1)]);
   }
 });
 
@@ -343,4 +347,36 @@ it('a link for students hides the text while its code isn’t allowed to run', a
   const lesson = read(LESSON_TEXT.replace('timeout n1', 'rule electionQuorum {\n  return 2;\n}\ntimeout n1'));
   await openLink(session, encodeLink(studentLink(lesson)));
   expect([state().dialog, selectIsSourceHidden(state())]).toEqual(['code', true]);
+});
+
+it('counts a try only in the run that it was made in, although both have one revision', async () => {
+  const text = `raft 1
+timeout n1
+await leader n1
+partition n1, n2
+question Is there a new leader? {
+  choice Yes
+    if leader != n1
+    because Three servers are a majority.
+  choice No
+    if leader n1
+    because Nobody reaches a majority.
+}
+wait 2000
+reveal
+`;
+  const choices = async (lesson: string) => (await page(lesson, 1)).tries().map(({ choice }) => choice);
+  saveAttempt({
+    revision: textRevision(text),
+    id: null,
+    seed: 1,
+    tries: [{ stop: 1, choice: 2, right: 2, moves: [] }],
+  });
+  expect([await choices(text), await choices(migrateLesson(text))]).toEqual([[], [2]]);
+  (await page(text, 1)).help(0);
+  expect([await choices(text), await choices(migrateLesson(text))]).toEqual([[1], [2]]);
+
+  // Release 2.0.0 stored a time, but no engine.
+  saveAttempt({ revision: textRevision(text), id: null, seed: 1, time: 1, tries: [{ stop: 1, choice: 1, moves: [] }] });
+  expect([await choices(text), await choices(migrateLesson(text))]).toEqual([[1], []]);
 });

@@ -1,19 +1,24 @@
 // Records the reader's first try at each question and goal. The score and the homework file come from these.
+
 import { chapterOfQuiz } from '../../content/lessons/lessons.ts';
 import type { LessonEngine } from '../../homework/marks.ts';
+import { keepsFormerRun, migrateMoves } from '../../links/migration.ts';
 import { formerRevision, lessonRevision } from '../../links/studentLink.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
-import { ENGINE_VERSION } from '../../model/base/version.ts';
+import { ENGINE_VERSION, needsMigration } from '../../model/base/version.ts';
+import { withoutLinesByHand } from '../../model/scenario/byHand.ts';
 import { countStops, type LessonTask, lessonTasks } from '../../model/scenario/director.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { isForLecture, isForStudents } from '../../scenario/forStudents.ts';
 import { printUserCommand } from '../../scenario/print.ts';
+import { scenarioSourceText } from '../../scenario/sourceText.ts';
 import { isLoadFailure } from '../session/loadFailure.ts';
 import {
   type Attempt,
   engineOfTry,
   type FirstTry,
   joinAttempts,
+  listTriesWithEngines,
   nextTryTime,
   readAttempts,
   saveAttempt,
@@ -46,10 +51,32 @@ export function attemptAt(open: OpenLesson): Attempt {
   const empty = { revision: '', id: currentLessonId(open), seed: scenario.setup.seed, tries: [] };
   if (!isHomework(open)) return unsaved.get(scenario.script) ?? empty;
   const revision = lessonRevision(scenario);
-  // The tries from before engine 10 still count. The last record wins, because those of a loaded file come first.
-  const revisions = [revision, formerRevision(scenario)];
-  const records = readAttempts().filter((attempt) => revisions.includes(attempt.revision));
+  // The last record wins, because those of a loaded file come first.
+  const records = readAttempts()
+    .filter((attempt) => [revision, formerRevision(scenario)].includes(attempt.revision))
+    .map((attempt) => ({ ...attempt, tries: listTriesWithEngines(attempt).filter(isOfRun(scenario, attempt)) }));
   return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };
+}
+
+/** It costs several parses, and the page asks at every stop. */
+const hasFormerRun = new WeakMap<Scenario['script'], boolean>();
+
+/** One revision can have two runs, because some lines had other meanings before engine 10. A try counts only in its own. */
+const isOfRun =
+  (scenario: Scenario, { revision }: Attempt) =>
+  (first: FirstTry): boolean => {
+    if (!needsMigration(engineOfTry(first))) return revision === lessonRevision(scenario);
+    const isKept =
+      hasFormerRun.get(scenario.script) ?? keepsFormerRun(scenarioSourceText(withoutLinesByHand(scenario)));
+    hasFormerRun.set(scenario.script, isKept);
+    return isKept;
+  };
+
+/** Saves an attempt, together with the tries of its revision that belong to the other run. */
+function saveWithOtherRun(attempt: Attempt, scenario: Scenario): void {
+  const stored = readAttempts().find(({ revision }) => revision === attempt.revision);
+  const others = stored ? listTriesWithEngines(stored).filter((first) => !isOfRun(scenario, stored)(first)) : [];
+  saveAttempt({ ...attempt, tries: [...others, ...attempt.tries] });
 }
 
 const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
@@ -74,9 +101,7 @@ export function recordTry(open: PageState, seen: FirstTry): FirstTry {
   if (old && (old.right !== undefined || seen.right === undefined)) return old;
   // In homework, only the run in which the reader chose may judge that choice.
   if (old && isOfOtherRun(old, seen.moves) && isHomework(open)) return old;
-  const first = old
-    ? { ...old, right: seen.right }
-    : { ...seen, ...(seen.moves?.length && { engine: ENGINE_VERSION }) };
+  const first = old ? { ...old, right: seen.right } : { ...seen, engine: ENGINE_VERSION };
   const beginsQuiz = attempt.tries.length === 0 && chapterOfQuiz(attempt.id) !== undefined;
   const next = {
     ...attempt,
@@ -86,7 +111,7 @@ export function recordTry(open: PageState, seen: FirstTry): FirstTry {
       isOwn: readStorage(STORAGE_KEYS.begunQuiz(attempt.revision)) !== null && !selectIsPresenting(open),
     }),
   };
-  if (isHomework(open)) saveAttempt(next);
+  if (isHomework(open)) saveWithOtherRun(next, open.scenario);
   else unsaved.set(open.scenario.script, next);
   return first;
 }
@@ -142,12 +167,10 @@ async function recordGradersVerdicts(
   open: PageState,
   answers: readonly FirstTry[],
 ): Promise<void> {
-  const loading = Promise.all([import('../../homework/marks.ts'), import('../../links/migration.ts')]);
-  const modules = await loading.catch((error: unknown) => {
+  const grader = await import('../../homework/marks.ts').catch((error: unknown) => {
     if (!isLoadFailure(error)) throw error;
   });
-  if (!modules) return;
-  const [grader, { migrateMoves }] = modules;
+  if (!grader) return;
   try {
     const solution = await grader.solutionMoves(engine, open.scenario);
     for (const first of answers) {

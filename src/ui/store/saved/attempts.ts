@@ -14,7 +14,7 @@ const FirstTrySchema = v.looseObject({
   right: v.optional(v.number()),
   /** All moves until then. null: the reader has let the page show the answer or the solution. */
   moves: v.nullable(v.array(v.string())),
-  /** The engine that the moves were made with. Absent without moves, and before engine 10. */
+  /** The engine that the try was made with. Absent before engine 10, and in 2.0.0 without moves. */
   engine: v.optional(v.number()),
 });
 
@@ -80,3 +80,9 @@ export function mergeAttempts(
 }
 
 export const engineOfTry = ({ engine = LAST_MIGRATED_ENGINE }: FirstTry): number => engine;
+
+/** Returns an attempt's tries, each with its engine. Only engine 10 has stored a `time` without one. */
+export function listTriesWithEngines({ tries, time }: Attempt): FirstTry[] {
+  const guess = ({ moves }: FirstTry): number => LAST_MIGRATED_ENGINE + Number(time !== undefined && !moves?.length);
+  return tries.map((first) => ({ ...first, engine: first.engine ?? guess(first) }));
+}
