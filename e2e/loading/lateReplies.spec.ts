@@ -178,3 +178,14 @@ for (const view of ['tab=step', 'tab=logs&sel=n1']) {
     }
   });
 }
+
+test('requests that are typed while their code loads are all sent', async ({ playground, page }) => {
+  const bringSender = await delayRequest(page, '**/sendRequest-*.js');
+  await playground.open('raft 1\nnodes 3\n');
+  const field = page.getByRole('textbox', { name: 'Request', exact: true });
+  await field.pressSequentially('put a 1\nput b 2\nput c 3\n');
+  bringSender();
+  await playground.show('Script');
+  await playground.hasByHand('call c1 put a 1', 'call c1 put b 2', 'call c1 put c 3');
+  await expect(field).toHaveValue('');
+});

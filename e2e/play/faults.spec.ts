@@ -77,6 +77,8 @@ async function lasso(playground: Playground) {
     [-far, -far + 9],
   ] as const;
   await drag(playground, ...corners.map(([dx, dy]) => ({ x: x + dx, y: y + dy })));
+  // The clients are on no side, so the question doesn't name them.
+  await expect(playground.page.locator('.question > span')).toHaveText(/^Partition n2 \|( n\d)+\??$/);
   await playground.page.getByRole('button', { name: /^Split the network/ }).click();
 }
 

@@ -1,4 +1,5 @@
 // A scenario's line means what it says: its selectors, the checks that count, and the phrases about leaders and logs.
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
@@ -7,6 +8,7 @@ import { toArray } from '../../model/base/list.ts';
 import { partitionSides } from '../../model/network/sides.ts';
 import { linkRule, serversOf, type World } from '../../model/world.ts';
 import { completionsAfter, parseCommand, parseCondition } from '../../scenario/parse.ts';
+import { scriptProblemLine } from '../../wording/problemLine.ts';
 import { runTrial } from '../trials/trial.ts';
 import { runWatchedTrial } from '../trials/watchedTrial.ts';
 import { evaluateCondition } from '../world/conditions.ts';
@@ -304,4 +306,9 @@ it('completes the phrases', () => {
 
 it('names a fixed election timeout that prevents a leader', () => {
   expect(run('wait 1', 'election 300').failures[0]?.problem).toMatchObject({ mistake: { code: 'fixed-timeout' } });
+});
+
+it('says “but” once about a check that counts too few', () => {
+  const [failure] = run(`${WRITTEN} / crash followers / expect value x=1 on majority`).world.director.failures;
+  expect(scriptProblemLine(failure!.problem)).toMatch(/majority”, but it’s true only for n2, and 3 are needed$/);
 });

@@ -16,7 +16,7 @@ import { watchFirstTries } from './firstTries.ts';
 import { lessonState } from './lesson.ts';
 import { lessonAttemptOf } from './lessonAttempt.ts';
 import { answerQuestion, goBack, goForward, showLessonStop } from './lessonControl.ts';
-import { openLesson, resumeLesson, retakeQuiz } from './openLesson.ts';
+import { openLesson, openQuiz, resumeLesson, retakeQuiz, tryQuizAgain } from './openLesson.ts';
 import { watchPresentedQuiz } from './presentedQuiz.ts';
 import { finishedQuiz } from './storedQuiz.ts';
 
@@ -189,4 +189,16 @@ it('a presentation that begins while the score is still opening gets a new attem
   present();
   await opening;
   await vi.waitFor(() => expect(shown()).toEqual(['new', 1]));
+});
+
+it('goes on with a retry that is under way when Try again is chosen at the last score', async () => {
+  store('elections', SEED, 1, 99);
+  store('elections', SEED + 1, 1, 2);
+  const seed = () => pageStore.getState().scenario.setup.seed;
+  await openQuiz('quiz-elections', finishedQuiz('quiz-elections')!);
+  expect(seed()).toBe(SEED);
+  await tryQuizAgain('quiz-elections');
+  expect(seed()).toBe(SEED + 1);
+  await tryQuizAgain('quiz-elections');
+  expect(seed()).toBeLessThan(SEED);
 });

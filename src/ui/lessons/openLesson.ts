@@ -42,6 +42,14 @@ export function openLesson(id: string, stop = 0): Promise<boolean> {
 export const openQuiz = (id: string, { text, stop }: StoredQuiz): Promise<boolean> =>
   stop === null ? openScore(id, text) : loadLesson(id, text, stop);
 
+/** Handles Try again at a score. If a later attempt is under way, that goes on. */
+export function tryQuizAgain(id: string): Promise<boolean> {
+  const state = pageStore.getState();
+  const quiz = selectIsPresenting(state) ? null : storedQuiz(id);
+  const isUnderWay = quiz !== null && quiz.stop !== null && textRevision(quiz.text) !== attemptAt(state).revision;
+  return isUnderWay ? openQuiz(id, quiz) : retakeQuiz(id);
+}
+
 /** Begins a new attempt at a quiz, with a random seed. */
 export async function retakeQuiz(id: string): Promise<boolean> {
   const chapter = chapterOfQuiz(id);

@@ -63,7 +63,7 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
   'too-few': ({ nodes, wanted }) =>
     nodes.length === 0
       ? t`It’s true for none of them.`
-      : t`It must be true for at least ${wanted}, but is true only for ${andList(nodes)}.`,
+      : t`It’s true only for ${andList(nodes)}, and ${wanted} are needed.`,
   compared: ({ left, op, right }) =>
     ({
       '!=': t`Both are ${left}.`,

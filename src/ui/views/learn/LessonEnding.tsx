@@ -27,7 +27,7 @@ import {
 } from '../../lessons/firstTries.ts';
 import type { LessonEndingKind as Kind } from '../../lessons/lessonAttempt.ts';
 import { goBack, goForward, restartLesson } from '../../lessons/lessonControl.ts';
-import { openLesson, retakeQuiz } from '../../lessons/openLesson.ts';
+import { openLesson, tryQuizAgain } from '../../lessons/openLesson.ts';
 import { currentLessonId, lessonIdsOfPath, pathOfLesson } from '../../lessons/route.ts';
 import { untriedTasks } from '../../lessons/storedQuiz.ts';
 import type { AreaId } from '../../store/areas.ts';
@@ -86,7 +86,7 @@ function Score({ id, open }: { readonly id: string; readonly open: OpenLesson })
     <>
       <Button
         className={hasPassed || noScore ? '' : 'solid'}
-        onClick={() => void retakeQuiz(id)}
+        onClick={() => void tryQuizAgain(id)}
       >{t`Try again [as a test]`}</Button>
       <Button className={hasPassed ? 'solid' : ''} onClick={() => void goForward()}>
         {t`Next [as in a lesson]`} <ArrowRight aria-hidden />

@@ -115,6 +115,14 @@ describe('the search', () => {
   });
 
   it.each([
+    ['lying disk', 'question slow-disk-elections'],
+    ['what if a disk lies about a write', 'question when-to-fsync'],
+    ['is the no-op a hack', 'question no-op'],
+  ])('doesn’t take "%s" for a Byzantine fault', (typed, id) => {
+    expect(results(typed)[0]?.id).toBe(id);
+  });
+
+  it.each([
     ['does raft survive a lying node', 'question byzantine-faults'],
     ['can raft survive a hacked server', 'question byzantine-faults'],
     ['does the leader wait for all followers', 'question slow-follower'],

@@ -13,7 +13,9 @@ import { ErrorBoundary } from '../../../widgets/ErrorBoundary.tsx';
 import './requestForm.css';
 
 // The first picture needs neither the parser nor its error texts.
-const loadSender = (): Promise<typeof import('./sendRequest.ts')> => import('./sendRequest.ts');
+type Sender = typeof import('./sendRequest.ts');
+let loadedSender: Sender | undefined;
+const loadSender = async (): Promise<Sender> => (loadedSender = await import('./sendRequest.ts'));
 const RequestHelp = lazyView(async () => (await Promise.all([import('./RequestHelp.tsx'), loadSender()]))[0]);
 const MissingKeyOffer = lazyView(() => import('./MissingKeyOffer.tsx'));
 
@@ -42,7 +44,6 @@ export default memo(function RequestForm({ clerks }: Props): ReactNode {
   /** The requests sent so far, newest first. */
   const [history, setHistory] = useState<readonly string[]>([]);
   const field = useRef<HTMLInputElement>(null);
-  const isSending = useRef(false);
   const messageId = useId();
   const isHeld = usePage((state) => waitsInPause(state, clerk)) && history.length > 0 && text === '';
   const held = isHeld ? t`Sent. The run is paused.` : '';
@@ -60,19 +61,25 @@ export default memo(function RequestForm({ clerks }: Props): ReactNode {
       return session.play();
     }
     if (text.trim() === '') return edit('');
-    if (isSending.current) return;
-    isSending.current = true;
-    const { sendEntry, sendRequest } = await loadSender().finally(() => {
-      isSending.current = false;
-    });
-    const problem = hasClients ? sendRequest(text, clerk, losesAnswer) : sendEntry(text);
-    setMistake(problem);
-    announce(problem);
-    setOpen(problem !== '');
-    if (problem) return field.current?.focus();
-    setHistory([...new Set([text, ...history])]);
-    setText((now) => (now.startsWith(text) ? now.slice(text.length) : now));
-    setLosesAnswer(false);
+    // The field is free for the next request, even while the code for this one loads.
+    setText('');
+    setMistake('');
+    let isSent = false;
+    try {
+      const { sendEntry, sendRequest } = loadedSender ?? (await loadSender());
+      const problem = hasClients ? sendRequest(text, clerk, losesAnswer) : sendEntry(text);
+      announce(problem);
+      setOpen(problem !== '');
+      if (problem) {
+        setMistake(problem);
+        return field.current?.focus();
+      }
+      isSent = true;
+      setHistory((sent) => [...new Set([text, ...sent])]);
+      setLosesAnswer(false);
+    } finally {
+      if (!isSent) setText((next) => (next === '' ? text : `${text}; ${next}`));
+    }
   }
 
   /** Up and Down go through the history, unless that would replace a new text. */

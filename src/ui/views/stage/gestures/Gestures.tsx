@@ -63,8 +63,9 @@ interface QuestionProps {
 /** Asks the user to confirm the partition that a stroke has drawn. */
 export function PartitionQuestion({ gesture, layout, unit, onConfirm, onCancel }: QuestionProps) {
   if (gesture.kind !== 'ask') return null;
-  const everybody = [...layout.servers, ...layout.cards].map(({ id }) => id);
-  const rest = everybody.filter((id) => !gesture.side.includes(id));
+  // A client outside the loop is on no side, and reaches both.
+  const hosts = [...layout.servers, ...layout.cards.filter(({ kind }) => kind !== 'clerk')];
+  const rest = hosts.map(({ id }) => id).filter((id) => !gesture.side.includes(id));
   const left = Math.max(8, Math.min(gesture.at.x + 12, layout.size.width - 330));
   // The question can have several lines, so it grows towards the middle of the stage.
   const { y } = gesture.at;
