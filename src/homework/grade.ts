@@ -2,7 +2,7 @@
 
 import { hasInexactLine } from '../links/formerRun.ts';
 import { migrateMoves } from '../links/migration.ts';
-import { ENGINE_VERSION, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
+import { ENGINE_VERSION, LAST_CORRECTED_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
 import { withoutLinesByHand } from '../model/scenario/byHand.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
@@ -121,15 +121,22 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       if (labels.length === 0)
         throw new GradingError(t`The lesson has no question and no goal, so there is nothing to grade.`);
       const solution = lesson === example ? exampleSolution : await solutionMoves(engine, lesson);
+      let mayDiffer = hasInexactMigration(lesson, handIn);
       const marks = await inTurn(lessonTasks(lesson.script), async ({ kind, stop }) => {
         const answer = handIn.answers.find((one) => one.stop === stop);
         if (!answer) return { result: 'skipped' };
         const moves = migrateMoves(answer.moves, handIn.engine, lesson.setup);
-        return markAnswer(engine, lesson, solution, kind, { ...answer, moves });
+        const isOld = (answer.engine ?? handIn.engine) <= LAST_CORRECTED_ENGINE;
+        const replayToStop: GradingEngine['replayToStop'] = async (...request) => {
+          const replay = await engine.replayToStop(...request);
+          mayDiffer ||= isOld && typeof replay !== 'string' && replay.isCorrected === true;
+          return replay;
+        };
+        return markAnswer({ ...engine, replayToStop }, lesson, solution, kind, { ...answer, moves });
       });
       return {
         marks: tasks.map(({ label }) => marks[labels.indexOf(label)] ?? null),
-        mayDiffer: mayHaveRunDifferently(lesson, handIn),
+        mayDiffer,
         remarks:
           taskKinds(lesson) === taskKinds(example)
             ? []
@@ -139,8 +146,8 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
   };
 }
 
-/** Whether an earlier engine may have shown the student another run than today's. */
-function mayHaveRunDifferently(lesson: Scenario, { engine, answers }: HandIn): boolean {
+/** Whether a file from before engine 10 depends on a line that the migration can't repeat. */
+function hasInexactMigration(lesson: Scenario, { engine, answers }: HandIn): boolean {
   if (!needsMigration(engine) || answers.length === 0) return false;
   const moves = answers.flatMap((answer) => answer.moves);
   return hasInexactLine([scenarioSourceText(withoutLinesByHand(lesson)), 'by hand', ...moves].join('\n'));
@@ -184,7 +191,7 @@ export async function gradeFiles(
     const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
     const remarks = [
       ...aboutVersion,
-      ...(haveMovesFailed && ![ENGINE_VERSION, LAST_MIGRATED_ENGINE].includes(handIn.engine)
+      ...(haveMovesFailed && (handIn.engine < LAST_MIGRATED_ENGINE || handIn.engine > ENGINE_VERSION)
         ? [t`The moves are from another version of Raft Playground, so their replay may differ.`]
         : []),
       ...marks.flatMap((mark, i) => {

@@ -1,9 +1,16 @@
 // Homework from before engine 10 keeps its grades, although lines of its lesson mean something else today.
 
 import { expect, it } from 'vitest';
+import { LONG } from '../../scripts/suites.ts';
 import { startGradingEngine } from '../cli/grade/localEngine.ts';
+import { builtInScenario } from '../content/builtInScenario.ts';
+import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
+import { buildQuiz } from '../content/lessons/quiz.ts';
+import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
+import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { migrateLesson } from '../links/migration.ts';
 import { textRevision } from '../links/studentLink.ts';
+import { lessonTasks } from '../model/scenario/director.ts';
 import { withoutComments } from '../scenario/sourceText.ts';
 import { ownAssignment } from './assignment.ts';
 import { fillSheet } from './fillSheet.ts';
@@ -11,6 +18,7 @@ import { gradeFiles } from './grade.ts';
 import { readGradeSheet } from './gradeSheet.ts';
 import { gradesJson } from './gradeTable.ts';
 import { handInText, readHandIn } from './handIn.ts';
+import { solutionMoves } from './marks.ts';
 
 /** Before engine 10, `partition leader` left every server alone. */
 const LESSON = `raft 1
@@ -85,5 +93,48 @@ it.each([
     const { isComplete, bytes } = fillSheet(sheet, sheet.columns[0]!, grades);
     expect(gradesJson(grades).students[0]?.remarks.join().includes('another run')).toBe(isFlagged);
     expect([isComplete, /,\d$/.test(Buffer.from(bytes).toString())]).toEqual([!isFlagged, !isFlagged]);
+  }
+});
+
+/** A lesson whose question comes after these lines. */
+const lessonAfter = (lines: string) =>
+  `raft 1\n${lines.replaceAll(' / ', '\n')}\nquestion Ready? {\n  choice Yes\n    correct\n    because It is.\n  choice No\n    because It is.\n}\nreveal\n`;
+
+it.each([
+  ['wait 5 / let a = any server / let b = any server', true],
+  ['wait 5 / let a = any server / wait 1 / let b = any server', false],
+  ['nodes 3  spares 6 / await leader / crash any 2 followers', true],
+  ['await leader / crash any follower', false],
+  ['nodes 1 / await leader / restart leader / await new leader', true],
+  ['await leader / wait 100 / timeout n3 / await new leader', true],
+  ['await leader / wait 100 / timeout n3 / wait 100 / crash old leader', true],
+  ['await leader / crash leader / await new leader / restart old leader / await logs agree', false],
+  ['await leader / crash leader / await new leader / restart old leader / wait 500 / transfer old leader', true],
+  ['await leader / crash followers / if logs agree { heal }', true],
+  ['await leader / expect not new leader / if leader n1 { await new leader }', false],
+])('after %s, a file of engine 10 is flagged: %s', async (lines, isFlagged) => {
+  const lesson = lessonAfter(lines);
+  const flags = [10, 11].map(async (version) => (await gradeOne(lesson, lesson, version, 1)).students[0]?.mayDiffer);
+  expect(await Promise.all(flags)).toEqual([isFlagged, false]);
+});
+
+it('flags an answer from engine 10 in a later file', async () => {
+  const lesson = lessonAfter('wait 5 / let a = any server / let b = any server');
+  const named = { id: null, title: '', revision: textRevision(lesson), seed: 1 };
+  const answers = [{ stop: 1, choice: 1, moves: [], engine: 10 }];
+  const read = readHandIn(Buffer.from(handInText({ name: 'A', lesson: named, answers, code: {} })));
+  const { students } = await gradeFiles(ownAssignment(lesson)!, [{ file: 'a.json', read }], engine);
+  expect(students).toMatchObject([{ score: 1, isEdited: false, mayDiffer: true }]);
+});
+
+it('flags no built-in lesson or test', LONG, async () => {
+  const tests = QUIZ_CHAPTERS.flatMap(({ id }) => QUIZ_EDITIONS.map((edition) => buildQuiz(id, 1, edition)));
+  for (const { text } of [...LESSONS.flatMap(({ id }) => LINKED_TEXTS[id] ?? []), ...tests]) {
+    const lesson = builtInScenario(text);
+    const last = lessonTasks(lesson.script).at(-1);
+    if (!last || lesson.setup.job) continue;
+    const userCommands = await solutionMoves(engine, lesson);
+    const replay = await engine.replayToStop({ ...lesson, userCommands }, last.stop, 60_000);
+    expect(replay, lesson.title).not.toHaveProperty('isCorrected');
   }
 });

@@ -108,12 +108,17 @@ eadfcc e4ee3c 64307e 62d390 2ca336 1e1d50 7eb0f2 85e025 0cf5be c63a86 f3e5de 1e1
 
 for (const [cases, suite] of bySuite(FINGERPRINTS, ([number]) => number <= 30))
   it(`${cases.length} random scripts keep their runs, and a second migration changes nothing`, suite, () => {
+    let compared = 0;
     for (const [number, fingerprint] of cases) {
       const text = migrateText(formerScript(number));
       const { world } = runTrial(builtInScenario(text), { until: { tick: 2400 } });
-      expect(stateFingerprint(world).slice(0, 6), text).toBe(fingerprint);
       expect(migrateText(text)).toBe(text);
+      // Engine 11 has corrected some draws, such as that of a spare as `any follower`.
+      if (world.director.draws.isCorrected) continue;
+      expect(stateFingerprint(world).slice(0, 6), text).toBe(fingerprint);
+      compared++;
     }
+    expect(compared).toBeGreaterThan(cases.length / 2);
   });
 
 it('changes no text that was ever built in', LONG, () => {
@@ -133,6 +138,7 @@ it.each([
   [2, 'crash all, clerks'],
   [9, 'crash all, clerks'],
   [10, 'crash all'],
+  [11, 'crash all'],
 ])('a link of engine %i has the line %s', (engine, line) => {
   const was = line === 'crash all' ? '' : '  # was: crash all';
   const link = { engine, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };

@@ -140,7 +140,7 @@ export function readCondition(reader: Reader): Condition {
     case 'value':
       return readValue(reader);
     case 'answered':
-      return { kind: 'answered', clerks: readOptionalSelection(reader)?.map(asClients) ?? null };
+      return readAnswered(reader);
     case 'answer': {
       const clerk = asClients(readSelector(reader));
       expectSymbol(reader, '=');
@@ -181,6 +181,20 @@ export function readCondition(reader: Reader): Condition {
     default:
       return readShardCondition(reader, word);
   }
+}
+
+/** Reads the clients after `answered`. No server waits for an answer, so the check would always pass for one. */
+function readAnswered(reader: Reader): Condition {
+  const first = peek(reader);
+  const clerks = readOptionalSelection(reader)?.map(asClients) ?? null;
+  const mayBeClient = (selector: Selector): boolean => {
+    const base = baseSelector(selector);
+    return base.kind === 'id'
+      ? base.id.startsWith('c') && base.id !== 'coordinator'
+      : ['clerks', 'name'].includes(base.kind);
+  };
+  if (!clerks || clerks.every(mayBeClient)) return { kind: 'answered', clerks };
+  throw errorAt(reader, first, { code: 'answered-server', clients: reader.counts.clerks });
 }
 
 /** Reads `new leader`, or `new leader of 101`, which is true if that selector finds a leader. */

@@ -81,6 +81,7 @@ type ScriptError =
   | { code: 'many-rounds'; most: number; count: number }
   | { code: 'much-chance'; percent: number }
   | { code: 'bad-time' | 'time-with-point' | 'time-goes-back' | 'bad-name'; found: string }
+  | { code: 'answered-server'; clients: number }
   | {
       code: 'always-of-history' | 'no-call' | 'no-client' | 'no-shards' | 'listed-twice' | 'bug-without-on';
       word: string;

@@ -71,7 +71,10 @@ function viewOf(cluster: ClusterView, clients: readonly NodeId[]): SelectorView<
     leads,
     membersOf: () => ({ voters: cluster.servers }),
     lastIndexOf: () => 0,
-    drawSome: (ids, count) => pickRandom(ids, count, cluster.draw),
+    drawSome(ids, count, _, reluctance) {
+      const preferred = ids.filter((id) => !reluctance?.(id));
+      return pickRandom(preferred.length >= count ? preferred : ids, count, cluster.draw);
+    },
   };
 }
 

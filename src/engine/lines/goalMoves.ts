@@ -1,4 +1,5 @@
 // Lists the moves to try at a lesson's open goal, to learn whether it judges students as its author thinks.
+
 import type { NodeId } from '../../model/base/ids.ts';
 import { isEqual } from '../../model/base/isEqual.ts';
 import type { Command, Selector } from '../../model/scenario/command.ts';
@@ -7,12 +8,13 @@ import type { LessonStop } from '../../model/scenario/director.ts';
 import { knownNodes } from '../../model/scenario/hiddenSpares.ts';
 import { canMean, commandOfClick, currentStatus, singleCommand } from '../../model/scenario/oneClick.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
+import { drawsAfter } from '../world/draws.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { resolveSelection } from '../world/selectors.ts';
 
 /** Returns the processes of a command's list, as they would be selected now. */
 function listedProcesses(world: World, command: Command): NodeId[] {
-  const scope = selectorScopeOf(world, `${world.now}.${world.after}`);
+  const scope = selectorScopeOf(world, drawsAfter(world, world.now), command);
   return 'nodes' in command && command.nodes ? resolveSelection(scope, command.nodes) : [];
 }
 

@@ -3,7 +3,7 @@ import { type LinkId, linkId, type NodeId } from '../../model/base/ids.ts';
 import { isRemovedAndDown } from '../../model/raft/group.ts';
 import { slowParts } from '../../model/raft/slowParts.ts';
 import type { Command, LinkRule, Selector, SelectorList } from '../../model/scenario/command.ts';
-import { baseSelector, commandSelections } from '../../model/scenario/commandTargets.ts';
+import { baseSelector, commandSelections, isShare } from '../../model/scenario/commandTargets.ts';
 import { findCommandHit, NORMAL_CLOCK_RATE } from '../../model/scenario/faultCommands.ts';
 import type { Remark } from '../../model/scenario/lineRemark.ts';
 import { cutLinkIds, type Node, type World } from '../../model/world.ts';
@@ -79,17 +79,21 @@ function judgeNodeRepair(command: NodeCommand, scope: SelectorScope, before: Wor
   const selected = resolveSelection(scope, command.nodes);
   const met = before.nodes.filter(({ id }) => selected.includes(id));
   // A restart ends a pause too.
-  if (met.some((node) => hasFault(node) || (command.type === 'restart' && node.health !== 'up'))) return null;
+  const isRepaired = (node: Node): boolean => hasFault(node) || (command.type === 'restart' && node.health !== 'up');
+  // Two majorities always share a server, so that one proves nothing.
+  const isMajority = command.nodes.some((selector) => isShare(selector) && baseSelector(selector).kind === 'majority');
+  if (isMajority ? met.every(isRepaired) : met.some(isRepaired)) return null;
   const isAlike = (node: Node): boolean =>
     met.length === 0
       ? node.kind === 'server'
       : met.some((other) => other.kind === node.kind && groupOf(other) === groupOf(node));
-  const nodes = before.nodes.filter((node) => hasFault(node) && isAlike(node)).map(({ id }) => id);
+  const faulty = before.nodes.filter((node) => hasFault(node) && isAlike(node)).map(({ id }) => id);
+  const nodes = faulty.filter((id) => !selected.includes(id));
   if (nodes.length === 0) return null;
   return {
     code: 'missed-repair',
     nodes,
-    instead: printCommand({ ...command, nodes: selectExactly(nodes, command, scope) }),
+    instead: printCommand({ ...command, nodes: selectExactly(faulty, command, scope) }),
   };
 }
 

@@ -1,4 +1,5 @@
 // Decides whether one execution of a line gets a remark. A line gets at most one.
+
 import type { EventOf } from '../../model/event.ts';
 import { hasRunningMajority } from '../../model/raft/group.ts';
 import type { Command, SelectorList } from '../../model/scenario/command.ts';
@@ -7,6 +8,7 @@ import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { hasCuts, type World } from '../../model/world.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
 import { printSelection } from '../../scenario/printValues.ts';
+import { drawsAfter } from '../world/draws.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { resolveSelection, resolveWrittenSides, type SelectorScope } from '../world/selectors.ts';
 import { listFaults } from './faults.ts';
@@ -18,7 +20,7 @@ type CommandEvent = EventOf<'CommandPerformed' | 'CommandIgnored'>;
 /** `command` is the one that was written. The event's has ids in place of variables. */
 export function judgeCommand(command: Command, event: CommandEvent, before: World, after: World): Remark | null {
   // In this scope, random selectors draw what they drew in the step.
-  const scope = selectorScopeOf(before, `${event.at}.${before.after}`);
+  const scope = selectorScopeOf(before, drawsAfter(before, event.at), command);
   if (command.type === 'recover') return judgeRecovery(command.nodes, scope, before);
   if (command.type !== 'partition') return judgeRepair(command, scope, before, after);
   const cutsNothing = event.type === 'CommandPerformed' && event.caveat?.kind === 'no-cut';

@@ -4,16 +4,17 @@ import type { NodeId, StepIndex } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import type { EventOf } from '../../model/event.ts';
 import { type ClientOp, isKvOp } from '../../model/kv/kv.ts';
-import { addsText } from '../../model/kv/opTraits.ts';
+import { addsText, isKvRead } from '../../model/kv/opTraits.ts';
 import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import { leadersOf, reachesMajority } from '../../model/raft/group.ts';
+import { findOldLeader } from '../../model/raft/oldLeader.ts';
 import type { CommandType, Selector, SelectorList, Workload } from '../../model/scenario/command.ts';
 import { isDraw } from '../../model/scenario/commandTargets.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
-import { actionConditions, allActions, conditionQuantities } from '../../model/scenario/walkScript.ts';
-import { type ClerkNode, clerksOf, hasActiveWorkload, type World } from '../../model/world.ts';
+import { actionConditions, allActions, conditionQuantities, mentions } from '../../model/scenario/walkScript.ts';
+import { type ClerkNode, clerksOf, hasActiveWorkload, serversOf, type World } from '../../model/world.ts';
 import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 import { selectorScopeOf } from '../world/measure.ts';
@@ -27,10 +28,15 @@ export interface Calls {
   readonly startWorlds: ReadonlyMap<NodeId, World>;
 }
 
-/** Applies the rules that need only the moment at which a check has passed. */
-export function judgePassedCheck(condition: Condition, world: World, calls: Calls): Vacuity | null {
-  if (world.director.oldLeaders.length === 0 && needsOldLeader(condition)) return { code: 'no-old-leader' };
+/** Applies the rules that need only the step in which a check has passed. */
+export function judgePassedCheck(condition: Condition, before: World, world: World, calls: Calls): Vacuity | null {
+  const { oldLeaders } = before.director;
+  if (mentions(condition, 'new leader') && oldLeaders.length === 0) return { code: 'no-old-leader' };
+  if (mentions(condition, 'old leader') && !findOldLeader(oldLeaders, serversOf(world)))
+    return { code: 'no-old-leader' };
   switch (condition.kind) {
+    case 'logs agree':
+      return findRequestInNoLog(world, calls);
     case 'answer':
       return isDraw(condition.clerk) ? null : findEarlierAnswer(world, condition.clerk, calls);
     case 'settled':
@@ -48,11 +54,14 @@ export function judgePassedCheck(condition: Condition, world: World, calls: Call
   }
 }
 
-/** Whether a condition, or a part of one, means something only after a command has hit a leader. */
-function needsOldLeader(tree: unknown): boolean {
-  if (typeof tree !== 'object' || tree === null) return false;
-  const { kind } = tree as { kind?: string };
-  return kind === 'old leader' || kind === 'new leader' || Object.values(tree).some(needsOldLeader);
+/** A `call` line has sent a request for the log in this very millisecond. */
+function findRequestInNoLog(world: World, { lineSteps }: Calls): Vacuity | null {
+  const isJustCalled = ({ id }: ClerkNode): boolean => (lineSteps.get(id) ?? -1) > world.step - world.after;
+  const open = clerksOf(world)
+    .filter(isJustCalled)
+    .map((clerk) => openRequests(world, clerk).at(-1))
+    .find((op) => op && isKvOp(op) && !(isKvRead(op) && (world.setup.readIndex || world.setup.leaseReads)));
+  return open ? { code: 'in-no-log', open } : null;
 }
 
 /** The judged answer came before the client's latest `call` line, and the client still waits. */

@@ -48,7 +48,7 @@ export function watchVacuousChecks(): VacuityWatcher {
     const { line = 0, action } = nextStatement(before.director, before.script) ?? {};
     if (action?.do !== 'await' && action?.do !== 'expect') return;
     if (!isAsWritten(world.director)) return void passes.delete(action);
-    lastPass = { line, world, aftermath, vacuity: judgePassedCheck(action.condition, world, calls) };
+    lastPass = { line, world, aftermath, vacuity: judgePassedCheck(action.condition, before, world, calls) };
     passes.set(action, lastPass);
   }
 

@@ -12,6 +12,7 @@ import { scriptProblemLine } from '../../wording/problemLine.ts';
 import { runTrial } from '../trials/trial.ts';
 import { runWatchedTrial } from '../trials/watchedTrial.ts';
 import { evaluateCondition } from '../world/conditions.ts';
+import { drawsAfter } from '../world/draws.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { performCommand } from '../world/perform.ts';
 import { resolveSelector, resolveWrittenSides } from '../world/selectors.ts';
@@ -185,7 +186,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 3000 })) {
     const isAsWritten = fc.property(fc.constantFrom(...worlds), sides, (world, lists) => {
       const read = parseCommand(`partition ${lists.join(' | ')}`, world.setup);
       if (!read.ok || read.command.type !== 'partition') return;
-      const written = resolveWrittenSides(selectorScopeOf(world, `${world.now}.${world.after}`), read.command.sides);
+      const written = resolveWrittenSides(selectorScopeOf(world, drawsAfter(world, world.now)), read.command.sides);
       const placed = written.flat();
       const groups = groupsOf(performCommand(world, read.command, world.now, 0).world);
       const named = groups.map((group) => group.filter((id) => placed.includes(id)).join());
@@ -245,13 +246,43 @@ describe('the new leader', () => {
     expect([judge(world, 'leader n2').holds, judge(world, 'new leader').holds]).toEqual([true, false]);
   });
 
-  it.each(['await new leader', 'expect leader != old leader'])(
-    '%s passes with a warning if no command has hit one',
-    (line) => {
-      const { ok, vacuousChecks } = runWatchedTrial(scenarioOf(line), { until: null });
-      expect([ok, vacuousChecks[0]?.vacuity.code]).toEqual([true, 'no-old-leader']);
-    },
-  );
+  it.each([
+    ['await new leader', 'no-old-leader'],
+    ['await leader / expect leader != old leader', 'no-old-leader'],
+    ['await leader / wait 1s / expect not new leader', undefined],
+    ['await leader / wait 100 / timeout n3 / await new leader / expect old leader.role = follower', undefined],
+  ])('%s passes, with the warning %s', (lines, code) => {
+    const scenario = builtInScenario(`raft 1\n${lines.replaceAll(' / ', '\n')}\nend`);
+    const { ok, vacuousChecks } = runWatchedTrial(scenario, { until: null });
+    expect([ok, vacuousChecks[0]?.vacuity.code]).toEqual([true, code]);
+  });
+
+  const HAND_BACK = 'crash leader / await new leader';
+  it.each([
+    ['restart leader / await new leader', 'nodes 3', true],
+    ['crash all / wait 1s / restart all / await new leader', 'nodes 3', true],
+    ['disconnect any follower / wait 3s / heal / wait 1s / expect not new leader', 'nodes 3  prevote on', true],
+    ['wait 1s / expect new leader', '', false],
+    [
+      'let a = leader / wait 100 / timeout any follower / await new leader / expect old leader.term > 1 / expect count of $a, old leader = 1',
+      '',
+      true,
+    ],
+    [`${HAND_BACK} / transfer old leader / await leader = old leader within 1s`, '', false],
+    [
+      `${HAND_BACK} / restart old leader / wait 1s / transfer old leader / expect not new leader / await new leader / expect leader = old leader`,
+      '',
+      true,
+    ],
+    ['crash leader of 100 / expect new leader of 101', 'shards 6  groups 2  nodes 3', false],
+    [
+      'wait 100 / timeout any follower of 101 / await new leader / expect not new leader of 100',
+      'shards 6  groups 2  nodes 3',
+      true,
+    ],
+  ])('%s (%s) passes with every seed: %s', (lines, setup, ok) => {
+    for (let seed = 1; seed <= 8; seed++) expect(run(lines, `${setup}  seed ${seed}`).ok, `seed ${seed}`).toBe(ok);
+  });
 
   const fault = fc.constantFrom(
     'crash leader',
@@ -281,6 +312,9 @@ describe('logs agree', () => {
   it.each([
     [`${WRITTEN} / snapshot n1`, 'spares 1'],
     [`crash n5 / ${WRITTEN}`, ''],
+    [`pause n5 / ${WRITTEN}`, ''],
+    [WRITTEN, 'nodes 1  spares 1'],
+    ['wait 500 / disconnect s3 / wait 1s', 'shards 6  groups 2  nodes 3'],
     [`disconnect n5 / ${WRITTEN} / snapshot connected / heal / await logs agree`, ''],
     ['call c1 join 100 / await answered / await logs agree', 'shards 4  groups 2  nodes 3'],
   ])('after %s (%s)', (lines, setup) => expect(judge(run(lines, setup).world, 'logs agree').holds).toBe(true));
@@ -295,6 +329,23 @@ describe('logs agree', () => {
   ])('isn’t true after %s', (lines, mismatch) =>
     expect(judge(run(lines).world, 'logs agree')).toMatchObject({ mismatch }),
   );
+
+  it.each(['crash followers', 'pause followers', 'crash all'])('has nothing to compare after %s', (line) =>
+    expect(judge(run(line).world, 'logs agree')).toMatchObject({ mismatch: { code: 'too-few-logs' } }),
+  );
+
+  it.each([
+    ['call c1 put x 1', '', 'in-no-log'],
+    ['call c1 get x', '', 'in-no-log'],
+    ['call c1 get x', 'read-index on', undefined],
+    ['call c1 put x 1 / await answered', '', undefined],
+    ['disconnect c1 / call c1 put x 1 / wait 1', '', undefined],
+  ])('after %s (%s) gets the warning %s', (lines, setup, code) => {
+    const { vacuousChecks } = runWatchedTrial(scenarioOf(`wait 500 / ${lines} / await logs agree`, setup), {
+      until: null,
+    });
+    expect(vacuousChecks[0]?.vacuity.code).toBe(code);
+  });
 });
 
 it('completes the phrases', () => {
@@ -311,4 +362,36 @@ it('names a fixed election timeout that prevents a leader', () => {
 it('says “but” once about a check that counts too few', () => {
   const [failure] = run(`${WRITTEN} / crash followers / expect value x=1 on majority`).world.director.failures;
   expect(scriptProblemLine(failure!.problem)).toMatch(/majority”, but it’s true only for n2, and 3 are needed$/);
+});
+
+it('needs three of four servers for a majority', () => {
+  const holds = (down: string) =>
+    judge(run(`${WRITTEN} / crash ${down}`, 'nodes 4').world, 'majority.role != down').holds;
+  expect([holds('n1'), holds('n1, n3')]).toEqual([true, false]);
+});
+
+it.each([
+  ['answered n1', false],
+  ['answered c1, leader', false],
+  ['answered any follower', false],
+  ['answered c1', true],
+  ['answered all', true],
+  ['answered any client', true],
+])('%s is a condition: %s', (text, ok) => {
+  expect(parseCondition(text, run('').world.setup)).toMatchObject(ok ? { ok } : { error: { code: 'answered-server' } });
+});
+
+it('remarks on `restart majority` whenever it leaves a server down', () => {
+  const remarked = Array.from({ length: 12 }, (_, seed) => {
+    const { world, remarks } = runWatchedTrial(scenarioOf('crash majority / restart majority', `seed ${seed}`), {
+      until: null,
+    });
+    const down = serversOf(world)
+      .filter(({ health }) => health === 'down')
+      .map(({ id }) => id);
+    const remark = { code: 'missed-repair', nodes: down, instead: 'restart down' };
+    expect(remarks).toMatchObject(down.length > 0 ? [{ remark }] : []);
+    return down.length > 0;
+  });
+  expect(remarked).toContain(true);
 });

@@ -7,10 +7,11 @@ import { isGoalOpen } from '../../model/scenario/director.ts';
 import { MOVE_MS } from '../../model/scenario/puzzle.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import type { Scenario, UserCommand } from '../../model/scenario/scenario.ts';
-import type { StopReplay } from '../../model/scenario/stopReplay.ts';
+import type { StopOutcome, StopReplay } from '../../model/scenario/stopReplay.ts';
 import type { World } from '../../model/world.ts';
 import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
+import { meetsCorrection } from './correctedRun.ts';
 
 /** A goal counts as missed if it's still open this long after its start and the last move. */
 const GOAL_TIMEOUT_MS: Tick = 60_000;
@@ -39,6 +40,20 @@ export function replayToStop(
   data: JobData | undefined,
   hasTime: () => boolean,
 ): StopReplay {
+  let isCorrected = false;
+  const outcome = findOutcome(scenario, number, data, hasTime, (before, world) => {
+    isCorrected ||= meetsCorrection(before, world);
+  });
+  return isCorrected ? { ...outcome, isCorrected: true } : outcome;
+}
+
+function findOutcome(
+  scenario: Scenario,
+  number: number,
+  data: JobData | undefined,
+  hasTime: () => boolean,
+  onStep: (before: World, world: World) => void,
+): StopOutcome {
   const moves = scenario.userCommands;
   let place: RunPosition = { world: simulatedSource(scenario, CHECKED_STEPPER, data).start, done: 0 };
   while (hasTime()) {
@@ -55,6 +70,7 @@ export function replayToStop(
     if (next.world === place.world) return { kind: 'missed' };
     const move = next.done > place.done ? moves[place.done] : undefined;
     if (move && !isAllowed(place.world, move)) return { kind: 'not-allowed', move: place.done };
+    onStep(place.world, next.world);
     place = next;
   }
   return { kind: 'too-slow' };

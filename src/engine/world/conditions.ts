@@ -8,7 +8,7 @@ import { addsText, isConditional, setsKey } from '../../model/kv/opTraits.ts';
 import { unappliedChange } from '../../model/raft/applier.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { sortBySeverity } from '../../model/raft/invariants.ts';
-import { findLogDifference } from '../../model/raft/logDifference.ts';
+import { findLogDifference, findLoneLog } from '../../model/raft/logDifference.ts';
 import { allMembers } from '../../model/raft/members.ts';
 import { knownLeader } from '../../model/raft/raft.ts';
 import type { MemberList, Selector, SelectorList } from '../../model/scenario/command.ts';
@@ -57,6 +57,8 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     case 'new leader':
       return judgeNewLeader(world, scope);
     case 'logs agree': {
+      const lone = findLoneLog(world);
+      if (lone) return conditionUnmet({ code: 'too-few-logs', ...lone });
       const difference = findLogDifference(world);
       return difference ? conditionUnmet({ code: 'logs-differ', ...difference }) : CONDITION_MET;
     }
@@ -191,7 +193,7 @@ function judgeOtherLeaders(world: World, ids: readonly NodeId[]): ConditionResul
   });
 }
 
-/** Checks that a leader has followed the old one. Without an old one, any leaders will do. */
+/** Checks that a leader has followed the old one. If the script has seen none, any leaders will do. */
 function judgeNewLeader(world: World, scope: SelectorScope): ConditionResult {
   const [old] = scope.oldLeaders;
   if (!old) return judgeLeaders(world, null);

@@ -222,7 +222,8 @@ describe('the sides of a partition', () => {
     const scene = {
       nodes: world.nodes,
       setup: { ...world.setup, seed: 5 },
-      place: '',
+      draws: { now: 0, ordinal: () => 0 },
+      isTakingOut: false,
       unplugged: [],
       names: {},
       oldLeaders: [],

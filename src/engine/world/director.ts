@@ -13,6 +13,7 @@ import {
   stopScript,
 } from '../../model/scenario/director.ts';
 import type { Condition, Statement } from '../../model/scenario/scenario.ts';
+import type { World } from '../../model/world.ts';
 import { serversOf } from '../../model/world.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { createRecorder, type EventRecorder, recordCause, setCauseToStep } from '../base/eventRecorder.ts';
@@ -29,7 +30,9 @@ import {
 import type { ConditionResult } from './conditionResult.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { Transition, WorldDraft } from './draft.ts';
+import { drawsOfStep } from './draws.ts';
 import { describeFailedCheck } from './failedCheck.ts';
+import { withFirstLeaders } from './leaderHits.ts';
 import { evaluateAmount, selectorScopeOf } from './measure.ts';
 import { performInDraft } from './perform.ts';
 import { resolveSelection } from './selectors.ts';
@@ -47,6 +50,7 @@ export function createDirector(script: readonly Statement[]): Director {
     captionStep: 0,
     names: {},
     oldLeaders: [],
+    draws: { first: null, isCorrected: false },
     agreeing: null,
     standing: [],
     failures: [],
@@ -117,13 +121,14 @@ function giveUp(draft: WorldDraft, line: number): void {
 
 /** Moves the director to the next statement at time `at`. */
 function proceed(draft: WorldDraft, at: Tick): void {
-  draft.world.director = moved(draft.world.director, draft.world.script, at);
+  draft.world.director = moved(draft.world, at);
 }
 
 /** Short runs spend much of their time here, and a literal is several times faster than a spread. */
-function moved(director: Director, script: readonly Statement[], at: Tick): Director {
+function moved(world: World, at: Tick): Director {
+  const { director, script } = world;
   const { frames, wakeAt, due } = scheduleNext(nextFrames(director.frames), at, script, at);
-  const { caption, captionStep, names, oldLeaders, standing, failures, ended, handStep, stop } = director;
+  const { caption, captionStep, names, draws, standing, failures, ended, handStep, stop } = director;
   return {
     frames,
     wakeAt,
@@ -133,7 +138,8 @@ function moved(director: Director, script: readonly Statement[], at: Tick): Dire
     caption,
     captionStep,
     names,
-    oldLeaders,
+    oldLeaders: withFirstLeaders(world),
+    draws,
     agreeing: null,
     standing,
     failures,
@@ -177,8 +183,10 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
       if (problem) fail(draft, line, problem);
       return proceed(draft, now);
     }
-    case 'wait':
-      return proceed(draft, now + randomDuration(draft, 'wait', 'script', action.ticks, draft.before.after));
+    case 'wait': {
+      const ordinal = action.ticks[0] === action.ticks[1] ? 0 : drawsOfStep(draft).ordinal('wait');
+      return proceed(draft, now + randomDuration(draft, 'wait', 'script', action.ticks, ordinal));
+    }
     case 'expect':
       check(draft, line, action.condition);
       return proceed(draft, now);
@@ -187,7 +195,7 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
       return proceed(draft, now);
     case 'let': {
       const kept = action.nodes
-        ? resolveSelection(selectorScopeOf(draft.world, `${now}.${draft.before.after}`), action.nodes)
+        ? resolveSelection(selectorScopeOf(draft.world, drawsOfStep(draft)), action.nodes)
         : evaluateAmount(draft.world, action.amount ?? []);
       if (kept === null) fail(draft, line, { code: 'let' });
       else
@@ -212,7 +220,7 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
     case 'if':
       return evaluateCondition(draft.world, action.condition).holds ? enter(draft, 0, 0) : proceed(draft, now);
     case 'choose': {
-      const roll = rand(draft.setup.seed, 'choose', now, draft.before.after) % 100;
+      const roll = rand(draft.setup.seed, 'choose', now, drawsOfStep(draft).ordinal('choose')) % 100;
       const option = optionFor(action.options, roll);
       if (option < 0 || action.options[option]?.body.length === 0) return proceed(draft, now);
       return enter(draft, 0, option);
@@ -332,7 +340,7 @@ function passGoal({ world, events }: Transition): Transition {
   const rec = createRecorder(world.now, world.step, events);
   setCauseToStep(rec);
   recordCause(rec, { type: 'GoalReached', text: stop.action.text, line: stop.line });
-  const next = moved(director, world.script, world.now);
+  const next = moved(world, world.now);
   return { world: { ...world, director: { ...next, stop: { ...stop, isReached: true } } }, events: rec.events };
 }
 
@@ -349,7 +357,7 @@ export function resumeScriptIfReady({ world, events }: Transition): Transition {
   setCauseToStep(rec);
   const text = action.do === 'await' ? printCondition(action.condition) : `agree ${action.value}`;
   recordCause(rec, { type: 'AwaitEnded', line: statement?.line ?? 0, text });
-  const director = moved(world.director, world.script, world.now);
+  const director = moved(world, world.now);
   const keep = action.do === 'agree' && agreeing && action.as !== null;
   const names = keep ? { ...director.names, [action.as as string]: agreeing.index } : director.names;
   return { world: { ...world, director: { ...director, names } }, events: rec.events };

@@ -1,4 +1,5 @@
 // Computes the numbers that a scenario's conditions refer to, such as counts and server fields.
+
 import type { NodeId } from '../../model/base/ids.ts';
 import { toArray } from '../../model/base/list.ts';
 import { countCompleted, jobTable } from '../../model/jobs/jobTable.ts';
@@ -7,11 +8,12 @@ import { NO_TRAFFIC } from '../../model/nodeBase.ts';
 import { membersInUse } from '../../model/raft/group.ts';
 import { memberKindOf } from '../../model/raft/members.ts';
 import { followerProgress, persistedBytes } from '../../model/raft/raft.ts';
-import type { Selector } from '../../model/scenario/command.ts';
+import type { Command, Selector } from '../../model/scenario/command.ts';
 import type { Amount, ComparisonOperator, Quantity, ServerField } from '../../model/scenario/scenario.ts';
 import { type Node, nodeOf, type ServerNode, serversOf, totalsOf, type World } from '../../model/world.ts';
 import { verbatim } from '../../translations/translate.ts';
 import { entryAt, lastIndex } from '../raft/log.ts';
+import type { Draws } from './draws.ts';
 import { resolveLinkEnd, resolveSelection, resolveSelector, type SelectorScope } from './selectors.ts';
 import { evaluateShardQuantity } from './shards.ts';
 
@@ -26,12 +28,16 @@ interface Reading {
   readonly value: number | null;
 }
 
-/** Returns the scope in which a condition's selectors are resolved. */
-export function selectorScopeOf(world: World, place = `condition@${world.now}`): SelectorScope {
+/** What a check counts doesn't depend on a draw. */
+const NO_DRAWS: Draws = { now: 0, ordinal: () => 0 };
+
+/** Returns the scope in which the selectors of a condition are resolved, or those of a step's `command`. */
+export function selectorScopeOf(world: World, draws: Draws = NO_DRAWS, command?: Command): SelectorScope {
   return {
     nodes: world.nodes,
     setup: world.setup,
-    place,
+    draws,
+    isTakingOut: command?.type === 'crash' || command?.type === 'pause' || command?.type === 'disconnect',
     unplugged: world.unplugged,
     names: world.director.names,
     oldLeaders: world.director.oldLeaders,

@@ -44,10 +44,12 @@ import { rulesOfServer } from '../raft/rulesOf.ts';
 import { copyEnvelope } from '../sim/bus.ts';
 import { applyDiskCommand } from '../sim/disk.ts';
 import { beginDraft, closeDraft, postEnvelope, type Transition, type WorldDraft } from './draft.ts';
+import { drawsOfStep } from './draws.ts';
 import { failCallsIfStopped, failCallsToCrashed, failUnanswerableCalls, releaseCallFailures } from './labrpcCalls.ts';
 import { changeMembership, performTransfer } from './leaderCommands.ts';
 import { noteOldLeaders } from './leaderHits.ts';
 import { type CommandOutcome, findPartitionCaveat, performLinkCommand } from './links.ts';
+import { selectorScopeOf } from './measure.ts';
 import { applyPendingMessageCommands, performMessageCommand } from './messages.ts';
 import { performForcedRecovery } from './recover.ts';
 import { stopRemovedServers } from './removals.ts';
@@ -75,14 +77,7 @@ export function performCommand(world: World, command: Command, tick: Tick, line:
 
 /** Performs a command inside an existing step. */
 export function performInDraft(draft: WorldDraft, command: Command, line: number): void {
-  const scope: SelectorScope = {
-    nodes: draft.world.nodes,
-    setup: draft.setup,
-    place: `${draft.now}.${draft.before.after}`,
-    unplugged: draft.world.unplugged,
-    names: draft.world.director.names,
-    oldLeaders: draft.world.director.oldLeaders,
-  };
+  const scope = selectorScopeOf(draft.world, drawsOfStep(draft), command);
   const senders = command.type === 'call' && command.clerk.kind !== 'id' ? resolveSelector(scope, command.clerk) : [];
   if (command.type === 'call' && senders.length > 1) {
     // Each client's request is a command of its own, with its own event.

@@ -4,7 +4,7 @@ import type { NodeId } from '../../model/base/ids.ts';
 import { allVoters, type Configuration, memberKindOf } from '../../model/raft/members.ts';
 import { majority } from '../../model/raft/quorum.ts';
 import type { MemberList, Selector, SelectorList } from '../../model/scenario/command.ts';
-import { baseSelector, isShare } from '../../model/scenario/commandTargets.ts';
+import { baseSelector, isDraw, isShare } from '../../model/scenario/commandTargets.ts';
 import type { Node, ServerNode } from '../../model/world.ts';
 
 export interface SelectableNode {
@@ -13,6 +13,17 @@ export interface SelectableNode {
   readonly health?: ServerNode['health'];
   readonly group?: ServerNode['group'];
 }
+
+/**
+ * Picks `count` ids at random. `salt` tells different draws at the same moment apart. An id with a higher `reluctance` is
+ * taken only if too few others are left.
+ */
+export type DrawSome = (
+  ids: readonly NodeId[],
+  count: number,
+  salt: string,
+  reluctance?: (id: NodeId) => number,
+) => NodeId[];
 
 /** All that selectors need to know about a cluster at one moment. */
 export interface SelectorView<Server extends SelectableNode> {
@@ -30,8 +41,11 @@ export interface SelectorView<Server extends SelectableNode> {
   /** Returns the configuration of the server's group. */
   readonly membersOf: (server: Server) => Configuration;
   readonly lastIndexOf: (server: Server) => number;
-  /** Picks `count` ids at random. `salt` tells different draws at the same moment apart. */
-  readonly drawSome: (ids: readonly NodeId[], count: number, salt: string) => NodeId[];
+  readonly drawSome: DrawSome;
+  /** Whether the command is `crash`, `pause` or `disconnect`, which would be wasted on a server that is out already. */
+  readonly isTakingOut?: boolean;
+  /** What `any` passes over, because it's at the other end of the link. */
+  readonly otherEnd?: readonly NodeId[];
   /** Whether `all` includes the clients, as it does at the end of a link. */
   readonly isLinkEnd?: true;
 }
@@ -135,9 +149,18 @@ export function selectIds<S extends SelectableNode>(
     }
     case 'any': {
       const from = selectIds(view, selector.of, taken).filter((id) => !taken.includes(id));
-      return view.drawSome(from, selector.count, selector.of.kind);
+      return view.drawSome(from, selector.count, selector.of.kind, (id) => reluctanceToDraw(view, selector, id));
     }
   }
+}
+
+/** Returns 0 unless `any` passes over the process. It least wants the link's other end, and then a server that isn't a member. */
+function reluctanceToDraw<S extends SelectableNode>(view: SelectorView<S>, any: Selector, id: NodeId): number {
+  if (view.otherEnd?.includes(id)) return 3;
+  const server = view.servers.find((known) => known.id === id);
+  if (!server || baseSelector(any).kind !== 'followers') return 0;
+  if (memberKindOf(view.membersOf(server), id) === 'none') return 2;
+  return view.isTakingOut && (server.health === 'paused' || view.unplugged.includes(id)) ? 1 : 0;
 }
 
 const isRest = (selector: Selector): boolean => baseSelector(selector).kind === 'rest';
@@ -160,20 +183,25 @@ export function selectList<S extends SelectableNode>(
   return found;
 }
 
-/** Resolves both ends of a set of links. `majority`, `minority` and `rest` leave out the other end. */
+/**
+ * Resolves both ends of a set of links. `majority`, `minority` and `rest` leave out the other end. `any` passes over it
+ * if it's one server, or is drawn too.
+ */
 export function selectEnds<S extends SelectableNode>(
   cluster: SelectorView<S>,
   from: SelectorList,
   to: SelectorList,
 ): [from: NodeId[], to: NodeId[]] {
   const view: SelectorView<S> = { ...cluster, isLinkEnd: true };
-  const selectFirst = (end: SelectorList): NodeId[] =>
+  const selectFirst = (end: SelectorList, otherEnd: readonly NodeId[] = []): NodeId[] =>
     selectList(
-      view,
+      { ...view, otherEnd },
       end.filter((selector) => !comesLast(selector)),
     );
-  const senders = selectFirst(from);
-  const receivers = selectFirst(to);
+  const hasAny = (end: SelectorList): boolean => end.some((selector) => isDraw(selector) && !comesLast(selector));
+  const namedReceivers = hasAny(to) ? [] : selectFirst(to);
+  const senders = selectFirst(from, namedReceivers.length === 1 ? namedReceivers : []);
+  const receivers = hasAny(to) ? selectFirst(to, senders.length === 1 || hasAny(from) ? senders : []) : namedReceivers;
   senders.push(...selectList(view, from.filter(isShare), receivers, senders));
   receivers.push(...selectList(view, to.filter(isShare), senders, receivers));
   const placed = [...senders, ...receivers];

@@ -10,8 +10,10 @@ import type { Setup } from '../../model/scenario/setup.ts';
 import type { Node, ServerNode } from '../../model/world.ts';
 import { rand } from '../base/rand.ts';
 import { lastIndex } from '../raft/log.ts';
+import type { Draws } from './draws.ts';
 import {
   completeSides,
+  type DrawSome,
   type SelectorView,
   selectEnds,
   selectIds,
@@ -19,11 +21,12 @@ import {
   selectSides,
 } from './selectorResolver.ts';
 
-/** The state that selectors are resolved against. `place` (tick and step within it) seeds the random choices. */
+/** The state that selectors are resolved against. */
 export interface SelectorScope {
   readonly nodes: readonly Node[];
   readonly setup: Setup;
-  readonly place: string;
+  readonly draws: Draws;
+  readonly isTakingOut: boolean;
   readonly unplugged: readonly NodeId[];
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
   readonly oldLeaders: readonly OldLeader[];
@@ -40,12 +43,16 @@ export function findLeaderNode(nodes: readonly Node[], unplugged: readonly NodeI
   return leader;
 }
 
-/** Picks `count` ids at random, keeping their order. */
-function drawSome(scope: SelectorScope, ids: readonly NodeId[], count: number, salt: string): NodeId[] {
-  const ranked = ids.map((id) => ({ id, rank: rand(scope.setup.seed, 'any', scope.place, salt, id) }));
-  ranked.sort((a, b) => a.rank - b.rank || (a.id < b.id ? -1 : 1));
-  const chosen = new Set(ranked.slice(0, count).map((r) => r.id));
-  return ids.filter((id) => chosen.has(id));
+/** Picks `count` ids at random, keeping their order. Each id has its own rank, so leaving one out doesn't reorder the others. */
+function drawSome({ setup, draws }: SelectorScope, ...[ids, count, salt, reluctance]: Parameters<DrawSome>): NodeId[] {
+  if (count === 0 || count >= ids.length) return ids.slice(0, count);
+  const ranked = ids
+    .map((id) => ({ id, rank: rand(setup.seed, 'any', `${draws.now}.${draws.ordinal(`${salt} ${id}`)}`, salt, id) }))
+    .sort((a, b) => a.rank - b.rank || (a.id < b.id ? -1 : 1))
+    .map(({ id }) => id);
+  const chosen = (reluctance ? ranked.toSorted((a, b) => reluctance(a) - reluctance(b)) : ranked).slice(0, count);
+  if (ranked.slice(0, count).some((id) => !chosen.includes(id))) draws.onCorrection?.();
+  return ids.filter((id) => chosen.includes(id));
 }
 
 const viewOf = (scope: SelectorScope): SelectorView<ServerNode> => ({
@@ -59,7 +66,8 @@ const viewOf = (scope: SelectorScope): SelectorView<ServerNode> => ({
   leads: ({ raft }) => raft.role.kind === 'leader',
   membersOf: ({ group }) => membersInUse(scope, group),
   lastIndexOf: ({ raft }) => lastIndex(raft.log),
-  drawSome: (ids, count, salt) => drawSome(scope, ids, count, salt),
+  drawSome: (...draw) => drawSome(scope, ...draw),
+  isTakingOut: scope.isTakingOut,
 });
 
 export const resolveSelector = (scope: SelectorScope, selector: Selector, taken?: readonly NodeId[]): NodeId[] =>

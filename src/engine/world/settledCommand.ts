@@ -11,6 +11,7 @@ import {
 import { findIdOnTwoSides } from '../../model/scenario/commandTargets.ts';
 import { withoutHiddenSpares } from '../../model/scenario/hiddenSpares.ts';
 import type { World } from '../../model/world.ts';
+import { drawsAfter } from './draws.ts';
 import { selectorScopeOf } from './measure.ts';
 import { resolveLinkEnd, resolveLinkEnds, resolvePartitionSides, resolveSelection } from './selectors.ts';
 
@@ -34,7 +35,7 @@ export function settledCommand(
   alsoNames: (selector: Selector) => boolean = () => false,
 ): Command {
   const isNamed = (selector: Selector): boolean => dependsOnPlace(selector) || alsoNames(selector);
-  const scope = selectorScopeOf(before, `${now}.${before.after}`);
+  const scope = selectorScopeOf(before, drawsAfter(before, now), command);
   const step = before.step + 1;
   const settle = (selection: SelectorList, ids: readonly NodeId[]): SelectorList =>
     selection.some(isNamed) ? named(ids) : selection;

@@ -10,13 +10,14 @@ import type { World } from '../../model/world.ts';
 import { recordCause } from '../base/eventRecorder.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { WorldDraft } from './draft.ts';
+import { drawsAfter } from './draws.ts';
 import { selectorScopeOf } from './measure.ts';
 import { resolveLinkEnd, resolveSelection, type SelectorScope } from './selectors.ts';
 
 /** Records that the script has reached a stop, and shows the stop's text. */
 export function enterStop(draft: WorldDraft, line: number, action: StopAction): void {
   const { director } = draft.world;
-  const scope = selectorScopeOf(draft.world, `${draft.now}.${draft.before.after}`);
+  const scope = selectorScopeOf(draft.world, drawsAfter(draft.before, draft.now));
   const stop: LessonStop = {
     action,
     line,

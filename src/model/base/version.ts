@@ -4,7 +4,7 @@
  * The version of the engine's behaviour. Raise it only when a fix changes the result of a scenario. Links with an older version
  * still open, and the page explains any difference.
  */
-export const ENGINE_VERSION = 10;
+export const ENGINE_VERSION = 11;
 
 /** The engine version of the first release. A link without a version is hand-written, and counts as version 1. */
 export const FIRST_ENGINE = 2;
@@ -14,6 +14,9 @@ export const LAST_MIGRATED_ENGINE = 9;
 
 /** Whether a text from this engine needs `links/migration.ts`. A hand-written link means what its lines mean today. */
 export const needsMigration = (engine: number): boolean => engine >= FIRST_ENGINE && engine <= LAST_MIGRATED_ENGINE;
+
+/** The last engine in which random choices could repeat, and `new leader` and `logs agree` could be wrong. */
+export const LAST_CORRECTED_ENGINE = 10;
 
 /** The version of the set of fields that a link's state fingerprint covers (engine/base/stateFingerprint.ts). */
 export const FINGERPRINT_VERSION = 1;

@@ -38,6 +38,8 @@ export type ClusterMismatch = CodedUnion<{
   'no-connected-leader': NoValues;
   'terms-differ': { terms: readonly Term[] };
   'logs-differ': LogDifference;
+  /** Fewer than two of a group's members are running. */
+  'too-few-logs': { members: readonly NodeId[] };
   /** A check that counts is true only for `nodes`. */
   'too-few': { nodes: readonly NodeId[]; wanted: number };
   compared: { left: number; op: ComparisonOperator; right: number };

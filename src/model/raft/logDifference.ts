@@ -1,28 +1,53 @@
 // Compares the logs of a group's running members, for the condition `logs agree`.
 
-import type { LogIndex } from '../base/ids.ts';
+import type { LogIndex, NodeId } from '../base/ids.ts';
 import { isEqual } from '../base/isEqual.ts';
 import { at } from '../base/list.ts';
+import { CONTROLLER_GROUP } from '../kv/shard.ts';
 import type { LogDifference } from '../problems/mismatch.ts';
 import { groupIds } from '../scenario/processes.ts';
-import type { World } from '../world.ts';
+import type { ServerNode, World } from '../world.ts';
 import { membersInUse, serversInGroup } from './group.ts';
 import { memberKindOf } from './members.ts';
 import type { Entry, Log } from './raft.ts';
 
+type Cluster = Pick<World, 'nodes' | 'processes'>;
+
+/** Returns the members of each group. The shard controller's log never rests, because the other groups keep asking it. */
+function listMembers(world: Cluster): ServerNode[][] {
+  const groups = groupIds(world.processes);
+  return groups
+    .filter((group) => group !== CONTROLLER_GROUP || groups.length === 1)
+    .map((group) => {
+      const members = membersInUse(world, group);
+      return serversInGroup(world, group).filter(({ id }) => memberKindOf(members, id) !== 'none');
+    });
+}
+
+const isRunning = ({ health }: ServerNode): boolean => health === 'up';
+
+/** Returns a group in which too few members run to compare their logs, or null. */
+export function findLoneLog(world: Cluster): { readonly members: readonly NodeId[] } | null {
+  const lone = listMembers(world).find((members) => members.filter(isRunning).length < Math.min(2, members.length));
+  return lone ? { members: lone.map(({ id }) => id) } : null;
+}
+
+const logEnd = ({ raft: { log } }: ServerNode): string => {
+  const index = log.base + log.entries.size;
+  return `${index} ${readEntry(log, index)?.term}`;
+};
+
 /** Returns null if the running members of each group have the same log. */
-export function findLogDifference(world: Pick<World, 'nodes' | 'processes'>): LogDifference | null {
-  for (const group of groupIds(world.processes)) {
-    const members = membersInUse(world, group);
-    const running = serversInGroup(world, group).filter(
-      ({ id, health }) => health === 'up' && memberKindOf(members, id) !== 'none',
-    );
+export function findLogDifference(world: Cluster): LogDifference | null {
+  for (const members of listMembers(world)) {
     // The log with the shortest snapshot has every entry in which two others could differ.
-    const [first, ...others] = running.toSorted((a, b) => a.raft.log.base - b.raft.log.base);
+    const [first, ...others] = members.filter(isRunning).sort((a, b) => a.raft.log.base - b.raft.log.base);
     if (!first) continue;
-    for (const other of others) {
-      const difference = compareLogs(first.raft.log, other.raft.log);
-      if (difference) return { node: first.id, other: other.id, ...difference };
+    // A log that ends elsewhere saves reading all the equal ones.
+    const other = others.find((server) => logEnd(server) !== logEnd(first));
+    for (const { id, raft } of other ? [other] : others) {
+      const difference = compareLogs(first.raft.log, raft.log);
+      if (difference) return { node: first.id, other: id, ...difference };
     }
   }
   return null;

@@ -36,8 +36,15 @@ export interface Director {
   readonly captionStep: StepIndex;
   /** The variables that `let` and `agree` lines have defined. */
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
-  /** The leader that a command has hit last in each group. The latest comes first. */
+  /** In each group, the leader that a command has hit last, or else the first one seen. The latest hit comes first. */
   readonly oldLeaders: readonly OldLeader[];
+  /** What `engine/world/draws.ts` remembers of the random choices. */
+  readonly draws: {
+    /** The latest choices that the first step of a millisecond has made. */
+    readonly first: { readonly at: Tick; readonly ordinal: number; readonly names: readonly string[] } | null;
+    /** Whether engine 10 may have chosen otherwise, at any time so far. */
+    readonly isCorrected: boolean;
+  };
   /** The `agree` statement in progress, if any. */
   readonly agreeing: PendingAgreement | null;
   /** The conditions of `always` lines that haven't failed yet. They are checked after every step. */
@@ -50,12 +57,13 @@ export interface Director {
   readonly stop: LessonStop | null;
 }
 
-/** A server that led when a command hit it. */
+/** A server that led when a command hit it, or when the script first saw a leader. */
 export interface OldLeader {
   readonly id: NodeId;
   readonly group: GroupId;
-  /** The terms of the group's leaders at that moment. A deposed leader that still believes it leads isn't a new one. */
-  readonly terms: readonly Term[];
+  /** The highest term of the group's leaders at that moment. */
+  readonly term: Term;
+  readonly isHit: boolean;
 }
 
 /** A stop, question or goal of a lesson that the run has reached. */

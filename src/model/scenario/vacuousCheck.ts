@@ -19,10 +19,11 @@ export type Vacuity = CodedUnion<{
   'too-early': { commandLine: number; at: Tick; falseAt: Tick };
   'earlier-answer': { judged: ClientOp; open: ClientOp };
   'change-not-begun': { open: ClientOp };
+  'in-no-log': { open: ClientOp };
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };
   'still-leader': JudgedLeader;
-  /** The check is about the old or the new leader, although no command has hit a leader. */
+  /** The check is about the old or the new leader, although there is no old one. */
   'no-old-leader': NoValues;
   /**
    * `isWaiting`: the client has a request whose answer would count. `hasWorkload`: a workload sends such requests.

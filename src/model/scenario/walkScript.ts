@@ -120,3 +120,9 @@ export function userRulesIn({
     isUserRule,
   );
 }
+
+/** Whether a syntax tree has a selector or condition of this kind. */
+export function mentions(tree: unknown, kind: string): boolean {
+  if (typeof tree !== 'object' || tree === null) return false;
+  return (tree as { kind?: string }).kind === kind || Object.values(tree).some((part) => mentions(part, kind));
+}

@@ -1,7 +1,7 @@
 // Turns a value that the page shows into a condition that holds at that moment.
 import { machineData } from '../../model/kv/kv.ts';
-import { findLogDifference } from '../../model/raft/logDifference.ts';
-import { findNewLeader } from '../../model/raft/oldLeader.ts';
+import { findLogDifference, findLoneLog } from '../../model/raft/logDifference.ts';
+import { findNewLeader, findOldLeader } from '../../model/raft/oldLeader.ts';
 import type { Condition, ServerField } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
 import { type ServerNode, serversOf, type World } from '../../model/world.ts';
@@ -17,16 +17,17 @@ export function expectationsOf(server: ServerNode): ReadonlyMap<string, Conditio
   return new Map<string, Condition>([...values, ...fieldExpectations(server).map((one) => [one.field, one] as const)]);
 }
 
-/** Returns the conditions on the whole cluster that hold now, by name. The leaders' need a command that has hit one. */
+/** Returns the conditions on the whole cluster that hold now, by name. The leaders' need an old leader. */
 export function clusterExpectations(world: World): ReadonlyMap<string, Condition> {
   const { oldLeaders } = world.director;
   const servers = serversOf(world);
-  const old = servers.find(({ id }) => id === oldLeaders[0]?.id);
+  const old = servers.find(({ id }) => id === findOldLeader(oldLeaders, servers)?.id);
   const conditions = new Map<string, Condition>();
   if (old && findNewLeader(oldLeaders, servers, world.unplugged)) conditions.set('new leader', { kind: 'new leader' });
   const role = old && fieldExpectations(old).find(({ field }) => field === 'role');
   if (role) conditions.set('old leader', { ...role, node: { kind: 'old leader' } });
-  if (servers.length > 1 && findLogDifference(world) === null) conditions.set('logs agree', { kind: 'logs agree' });
+  if (servers.length > 1 && !findLoneLog(world) && findLogDifference(world) === null)
+    conditions.set('logs agree', { kind: 'logs agree' });
   return conditions;
 }
 

@@ -143,6 +143,12 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
     t`The lines after "by hand" must be in order of time, but ${found} is earlier than the line above it.`,
   'bad-name': ({ found }) => t`"${truncate(found)}" isn’t a name. Names look like $old.`,
   'unknown-name': ({ name, meant }) => sentences(t`No line above this one defines $${name}.`, didYouMean(meant)),
+  'answered-server': ({ clients }) =>
+    sentences(
+      t`Only a client waits for an answer.`,
+      clients > 1 && t`Name one of c1 to c${clients}, or write "answered" alone for all of them.`,
+      clients === 1 && t`Write "answered c1".`,
+    ),
   'no-call': ({ word }) => t`A client’s request starts with "call". Write "call ${word} ...".`,
   'no-client': ({ word }) => t`Only a client can ask for "${word}". Write "call c1 ${word} ...".`,
   'no-shards': ({ word }) => t`"${word}" needs a sharded store. Add the setup line "shards 10" to get one.`,

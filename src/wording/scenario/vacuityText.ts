@@ -35,6 +35,13 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
         beforeText(awaitAnswered(vacuity.open.clientId)),
       );
     }
+    case 'in-no-log': {
+      const open = opText(vacuity.open);
+      return sentences(
+        t`This compares the logs before “${open}” has reached one.`,
+        beforeText(awaitAnswered(vacuity.open.clientId)),
+      );
+    }
     case 'leader-without-majority': {
       const { node, name, isNamed, group } = vacuity;
       const leader = group === null ? 'leader' : verbatim`leader of ${group}`;
@@ -62,7 +69,7 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     case 'no-old-leader': {
       const naming = verbatim`let old = leader`;
       return sentences(
-        t`No command has hit a leader, so there is no old leader, and any leader is new.`,
+        t`There is no old leader yet, so this says nothing about a change of leader.`,
         t`To mean an earlier leader, put “${naming}” above, and use “$old”.`,
       );
     }

@@ -5,6 +5,7 @@ import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { EXERCISES } from '../../../content/exercises/exercises.ts';
 import { EXERCISES_LESSON, HAND_IN_LIMITS, type HandIn, handInText } from '../../../homework/handIn.ts';
 import { migrateMoves } from '../../../links/migration.ts';
+import { ENGINE_VERSION } from '../../../model/base/version.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
@@ -36,7 +37,9 @@ export function lessonWork(state: PageState): Work {
   const { id, revision, seed, tries } = attemptAt(state);
   const answers = tries.flatMap((first) => {
     const { stop, choice, moves } = first;
-    return moves ? [{ stop, choice, moves: migrateMoves(moves, engineOfTry(first), state.scenario.setup) }] : [];
+    const engine = engineOfTry(first);
+    const older = engine < ENGINE_VERSION && { engine };
+    return moves ? [{ stop, choice, moves: migrateMoves(moves, engine, state.scenario.setup), ...older }] : [];
   });
   const [name, questions, goals] = [scenarioText(title), countDone(state, 'question'), countDone(state, 'goal')];
   const summary = sentences(
