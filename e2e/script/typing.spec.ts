@@ -189,7 +189,7 @@ test('the keyboard alone writes, crashes the leader, steps, and goes back to typ
   await playground.open(LINK);
   await playground.command('Show Script');
   await expect(textOf(page)).toBeFocused();
-  await page.keyboard.type('\nwait 5 ');
+  await page.keyboard.type('\nwait 5 #');
   await expect(page.locator('.script-verdict')).toHaveAttribute('aria-busy', 'false');
   await page.keyboard.press('Escape');
   await expect(page.locator('.stage')).toBeFocused();
@@ -199,7 +199,7 @@ test('the keyboard alone writes, crashes the leader, steps, and goes back to typ
   await page.keyboard.press('ArrowRight');
   await playground.atStep(step + 1);
   await page.keyboard.press('Shift+Tab');
-  await page.keyboard.type('#1');
+  await page.keyboard.type('1');
   expect(await wholeText(page)).toContain('wait 5 #1');
 
   await playground.command('Make the side column large');

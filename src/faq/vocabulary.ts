@@ -101,7 +101,7 @@ group: 副本组, 复制组
 multi: multiple, 多个
 transaction: 事务
 two phase: 2pc, 两阶段, 二阶段
-byzantine: malicious, liar, hacker, hacked server, hacked node, bft, pbft, 拜占庭, 恶意, 作恶, 黑客
+byzantine: malicious, liar, hacked server, hacked node, bft, pbft, 拜占庭, 恶意, 作恶, 黑客
 odd: 奇数
 even: 偶数
 one: single, 1, 一个, 单个, 一台, 单

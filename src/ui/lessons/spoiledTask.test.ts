@@ -5,6 +5,7 @@ import { LESSONS } from '../../content/lessons/lessons.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
 import { LESSON_TEXT } from '../../homework/homework.fixture.ts';
 import { encodeLink } from '../../links/link.ts';
+import { ENGINE_VERSION } from '../../model/base/version.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../../scenario/forStudents.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
 import { dismissInfoNotices } from '../session/notices.ts';
@@ -185,7 +186,10 @@ it('the notice gives the task up, and opens the sender’s run', async () => {
   expect([reader.stop()?.right, stored.size]).toEqual([null, 0]);
   await pressOffer(reader);
   expect(reader.state().world).toEqual(sent.world);
-  expect([reader.tries(), reader.state().notices]).toEqual([[{ stop: 4, moves: null, right: 1 }], []]);
+  expect([reader.tries(), reader.state().notices]).toEqual([
+    [{ stop: 4, moves: null, right: 1, engine: ENGINE_VERSION }],
+    [],
+  ]);
   expect(selectCountedTryNote(reader.state())).toBe('You gave this up, so you get no point for it.');
 });
 

@@ -15,7 +15,16 @@ import './requestForm.css';
 // The first picture needs neither the parser nor its error texts.
 type Sender = typeof import('./sendRequest.ts');
 let loadedSender: Sender | undefined;
-const loadSender = async (): Promise<Sender> => (loadedSender = await import('./sendRequest.ts'));
+let loadingSender: Promise<Sender> | undefined;
+
+/** All requests wait for one promise, so that they keep their order. */
+function loadSender(): Promise<Sender> {
+  loadingSender ??= import('./sendRequest.ts')
+    .then((sender) => (loadedSender = sender))
+    .finally(() => (loadingSender = undefined));
+  return loadingSender;
+}
+
 const RequestHelp = lazyView(async () => (await Promise.all([import('./RequestHelp.tsx'), loadSender()]))[0]);
 const MissingKeyOffer = lazyView(() => import('./MissingKeyOffer.tsx'));
 
