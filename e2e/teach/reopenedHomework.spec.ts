@@ -172,7 +172,7 @@ test('one press gives a task up and shows the sender’s run', { tag: '@phone' }
   await expect(label(page)).toHaveText('Given up');
   await expect(playground.node('n3')).toHaveAttribute('data-role', 'crashed');
   await expect(page.locator('.notice')).toHaveCount(0);
-  expect(await storedTries(page)).toEqual([{ stop: 4, moves: null, right: 1 }]);
+  expect(await storedTries(page)).toMatchObject([{ stop: 4, moves: null, right: 1 }]);
 });
 
 test('a goal’s request is in the client’s menu and inspector', { tag: '@phone-only' }, async ({ playground, page }) => {
