@@ -8,7 +8,7 @@ const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Languag
   ['shared question', 'LANGUAGE/question-split-brain.html', { en: 513, 'zh-Hans': 579 }],
   ['#q= link', '?lang=LANGUAGE#v=1&q=split-brain', { en: 519, 'zh-Hans': 585 }],
   ['shared lesson', 'LANGUAGE/lesson-ask-again.html', { en: 606, 'zh-Hans': 682 }],
-  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 721, 'zh-Hans': 810 }],
+  ['moment', `?lang=LANGUAGE${MOMENT}`, { en: 723, 'zh-Hans': 812 }],
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */

@@ -37,7 +37,7 @@ const COMMAND = {
     replace: flag('in the copy, replace grades that differ from the scores, which otherwise stay'),
   },
   notes: [
-    "Exit status: 0 if every file was graded, whatever the scores. 2 if a file wasn't, a grade is missing from the sheet,\nor the lesson can't be used.",
+    "Exit status: 0 if every file was graded, whatever the scores. 2 if a file wasn't, a grade is missing from the sheet,\na student may have seen another run, or the lesson can't be used.",
   ],
 };
 
@@ -77,5 +77,5 @@ await runProgram(helpText(COMMAND), async (words) => {
   if (platform && !sheet)
     console.error(`To import the grades into ${platform}, export its sheet as CSV, and add --sheet FILE.`);
   const isComplete = sheet?.fill(grades) ?? true;
-  return grades.notGraded.length === 0 && isComplete ? 0 : 2;
+  return grades.notGraded.length === 0 && !grades.students.some(({ mayDiffer }) => mayDiffer) && isComplete ? 0 : 2;
 });

@@ -81,10 +81,30 @@ it.each([
   ['第五周作业', 'gbk', '(501)', true],
   ['第五周作业', 'gbk', '第五周作业', false],
   ['Raft 作业', 'gbk', 'Raft', false],
+  ['Räft 作业', 'windows-1252', 'Räft', false],
 ] as const)('takes the column %s in %s for “%s”: %s', (title, encoding, name, isTaken) => {
   const sheet = readGradeSheet(SAVE[encoding](`Student,ID,${title} (501)\nJo,11,\n`))!;
   expect(columnNamed(sheet, name) !== null).toBe(isTaken);
   expect(adviseOnTitles(sheet)).toEqual(ADVICE);
+});
+
+it('takes a title of question marks for words that the code page lacks', () => {
+  const sheet = readGradeSheet(SAVE['windows-1252']('Student,ID,Raft 作业 (1),Why Raft? (2)\nJo,11,,\n'))!;
+  expect([columnNamed(sheet, 'Raft'), columnNamed(sheet, 'Why Raft')?.title]).toEqual([null, 'Why Raft? (2)']);
+});
+
+it('doesn’t take the fragments of a name for a stranger’s longer one', () => {
+  const book = 'Student,ID,Votes (1)\nPoints Possible,,10\n"Lý, Åsa",11,\n';
+  const grades = ['salazarmaria', 'lyasa'].map(
+    (name) => fill(book, 'windows-1252', [{ file: `${name}_11_9_a` }]).grades,
+  );
+  expect(grades).toEqual([[''], ['1']]);
+});
+
+it('reads a question mark as one where no letter can be missing', () => {
+  const sheet =
+    'Identifier,Full name,Group,Grade,Maximum grade\nP 1,Al,Raft?,,10\nP 2,Bo,Raft!,,10\nP 3,王伟,???,,10\n';
+  expect(fill(sheet, 'utf-8', [moodleFile('Raft!', 9), moodleFile('王伟', 3)]).grades).toEqual(['', '1', '2']);
 });
 
 const FIRST = 'Tomáš Tomás Tom Lukáš Łukasz Jörg Jürg Åsa Zoë Zo José Ann Amy Jan Éric Šárka 伟 娜 镕基'.split(' ');

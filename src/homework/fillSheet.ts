@@ -1,9 +1,8 @@
 // Enters the grades of a class in the lecturer's sheet, and says what it couldn't enter.
 import { t } from '../translations/translate.ts';
 import { sentences } from '../wording/text/richText.ts';
-import type { GradedStudent, Grades } from './grade.ts';
+import { type GradedStudent, type Grades, otherRunText } from './grade.ts';
 import { type GradeSheet, type GradeSheetColumn, maximumProblem, pointsIn } from './gradeSheet.ts';
-import { otherRunText } from './gradeTable.ts';
 import { matchRows } from './matchRows.ts';
 import { asciiPart, isLatin, isReadable, saveAsUtf8Text } from './sheetText.ts';
 
@@ -27,12 +26,13 @@ const titleKey = (text: string): string =>
       .match(/\p{L}|\p{N}+/gu) ?? []
   ).join(' ');
 
-/** The length of the longest stretch of characters beyond ASCII. */
+/** The length of the longest stretch of characters beyond ASCII, or of the `?` that Excel writes for them. */
 const longestGap = (text: string): number =>
-  (text.match(/[^ -~]+/g) ?? []).reduce((longest, gap) => Math.max(longest, gap.length), 0);
+  (text.match(/(?:[^ -~]|\?)+/g) ?? []).reduce((longest, gap) => Math.max(longest, gap.length), 0);
 
 /** What can't be read of a title may hide the name's accented letters and one sign, but no further word. */
 function isTitled(title: string, name: string): boolean {
+  if (title.includes('??') && !name.includes('??')) return false;
   if (isReadable(title)) return titleKey(title) === titleKey(name);
   const hidesWord = !isLatin(name) || longestGap(title) > longestGap(name) + 1;
   return !hidesWord && titleKey(asciiPart(title)) === titleKey(asciiPart(name));

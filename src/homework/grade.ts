@@ -2,7 +2,7 @@
 
 import { hasInexactLine } from '../links/formerRun.ts';
 import { migrateMoves } from '../links/migration.ts';
-import { ENGINE_VERSION, LAST_CORRECTED_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
+import { ENGINE_VERSION, LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
 import { withoutLinesByHand } from '../model/scenario/byHand.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
@@ -46,6 +46,9 @@ export interface GradedStudent {
   /** About the student's work. `flaggedRows` adds those about the file. */
   readonly remarks: readonly string[];
 }
+
+export const otherRunText = (): string =>
+  t`The student used an earlier version of Raft Playground, which may have shown another run. The score is for today’s run, so check it, or grade the file with that version.`;
 
 export interface Grades {
   readonly title: string;
@@ -126,7 +129,7 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
         const answer = handIn.answers.find((one) => one.stop === stop);
         if (!answer) return { result: 'skipped' };
         const moves = migrateMoves(answer.moves, handIn.engine, lesson.setup);
-        const isOld = (answer.engine ?? handIn.engine) <= LAST_CORRECTED_ENGINE;
+        const isOld = (answer.engine ?? handIn.engine) <= LAST_FAULTY_ENGINE;
         const replayToStop: GradingEngine['replayToStop'] = async (...request) => {
           const replay = await engine.replayToStop(...request);
           mayDiffer ||= isOld && typeof replay !== 'string' && replay.isCorrected === true;
@@ -148,8 +151,9 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
 
 /** Whether a file from before engine 10 depends on a line that the migration can't repeat. */
 function hasInexactMigration(lesson: Scenario, { engine, answers }: HandIn): boolean {
-  if (!needsMigration(engine) || answers.length === 0) return false;
-  const moves = answers.flatMap((answer) => answer.moves);
+  const old = answers.filter((answer) => needsMigration(answer.engine ?? engine));
+  if (old.length === 0) return false;
+  const moves = old.flatMap((answer) => answer.moves);
   return hasInexactLine([scenarioSourceText(withoutLinesByHand(lesson)), 'by hand', ...moves].join('\n'));
 }
 
@@ -191,6 +195,7 @@ export async function gradeFiles(
     const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
     const remarks = [
       ...aboutVersion,
+      ...(mayDiffer ? [otherRunText()] : []),
       ...(haveMovesFailed && (handIn.engine < LAST_MIGRATED_ENGINE || handIn.engine > ENGINE_VERSION)
         ? [t`The moves are from another version of Raft Playground, so their replay may differ.`]
         : []),

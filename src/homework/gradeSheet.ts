@@ -4,7 +4,7 @@
 import { type CsvDocument, readCsv } from '../files/csvDocument.ts';
 import { t } from '../translations/translate.ts';
 import type { Platform } from './classFiles.ts';
-import { isWhole, mayBeSame, readablePart } from './sheetText.ts';
+import { mayBeSame, mayLackLetters, readablePart } from './sheetText.ts';
 
 export const MAX_SHEET_BYTES = 5_000_000;
 
@@ -71,7 +71,7 @@ const NO = ['no', 'non', 'não', 'nein', 'nee', 'nej', 'nie', 'нет', 'いい�
 
 function readLock(cells: readonly string[]): GradeSheetStudent['lock'] {
   if (cells.some((cell) => NO.includes(cell.toLowerCase()))) return 'locked';
-  const mayBeNo = (cell: string): boolean => !isWhole(cell) && NO.some((word) => mayBeSame(cell, word));
+  const mayBeNo = (cell: string): boolean => NO.some((word) => mayLackLetters(cell, word) && mayBeSame(cell, word));
   return cells.some(mayBeNo) ? 'unreadable' : undefined;
 }
 

@@ -3,7 +3,7 @@
 import { type CsvCell, csvText } from '../files/csv.ts';
 import { printable } from '../files/printable.ts';
 import { t } from '../translations/translate.ts';
-import type { GradedStudent, Grades, Task } from './grade.ts';
+import { type GradedStudent, type Grades, otherRunText, type Task } from './grade.ts';
 
 /** Something about a file that the lecturer should look at. `label` fits in a row. */
 export interface Flag {
@@ -16,9 +16,6 @@ function ownerOf({ submitter, name, source }: GradedStudent): string {
   if (submitter) return `${submitter.platform} ${submitter.id}`;
   return `${name.toLowerCase()}/${source.file.replace(/ ?\(\d+\)(?=\.\w+$)/, '')}`;
 }
-
-export const otherRunText = (): string =>
-  t`The student used an earlier version of Raft Playground, which may have shown another run. The score is for today’s run, so check it, or grade the file with that version.`;
 
 export function flaggedRows({ students }: Grades): (GradedStudent & { readonly flags: readonly Flag[] })[] {
   const keys = students.map((student) => ({ student, name: student.name.toLowerCase(), owner: ownerOf(student) }));
@@ -48,7 +45,7 @@ export function gradesJson(grades: Grades) {
       score,
       outOf,
       results,
-      remarks: [...flags.map(({ remark }) => remark), ...remarks],
+      remarks: [...new Set([...flags.map(({ remark }) => remark), ...remarks])],
     }),
   );
   const notGraded = grades.notGraded.map(({ source: { file }, message }) => ({ file, message }));

@@ -35,7 +35,9 @@ const AnswerSchema = v.object({
   choice: v.optional(integer(1)),
   /** All moves from the lesson's start until then, as lines of `by hand`. Earlier goals decide what the cluster looks like. */
   moves: v.array(v.string()),
-  /** The engine that showed the task, if it's older than the file's. The moves have the file's meanings all the same. */
+  /**
+   * The engine that showed the task, if it's older than the file's. The moves have the file's meanings all the same.
+   */
   engine: v.optional(integer(1)),
 });
 

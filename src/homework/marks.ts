@@ -53,7 +53,9 @@ export async function solutionMoves(engine: LessonEngine, lesson: Scenario): Pro
   const lastStop = run.stops.at(-1)?.step ?? 0;
   const failures = run.failures.filter(({ problem, step }) => problem.code !== 'always' || step <= lastStop);
   if (failures.length === 0 && run.stops.length === countStops(lesson.script)) return run.userCommands;
-  throw new GradingError(t`The lesson doesn’t run to its end. Open it in the lesson editor, which says why.`);
+  throw new GradingError(
+    t`The lesson doesn’t run to its end. Open it in the lesson editor, which says why. If it did in an earlier version of Raft Playground, grade it with that version.`,
+  );
 }
 
 /** Reads lines such as `@400.2 crash n3`. Each is one command, so it can't add anything else to the lesson. */

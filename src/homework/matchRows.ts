@@ -4,7 +4,7 @@ import { sentences } from '../wording/text/richText.ts';
 import { type Submitter, submitterOf } from './classFiles.ts';
 import type { GradedStudent } from './grade.ts';
 import type { GradeSheet, GradeSheetStudent } from './gradeSheet.ts';
-import { hasThreeLetters, isReadable, isWhole, mayBeSame, saveAsUtf8Text } from './sheetText.ts';
+import { hasThreeLetters, isAscii, isReadable, mayBeSame, mayLackLetters, saveAsUtf8Text } from './sheetText.ts';
 
 /** The rows, or the reason why there are none. */
 type Match = readonly GradeSheetStudent[] | string;
@@ -37,7 +37,11 @@ const isSame = (cell: string, name: string): boolean => isReadable(cell) && asFo
 
 /** Whether a cell is this name, or nothing readable speaks against that. */
 const mayBe = (cell: string, name: string): boolean =>
-  isSame(cell, name) || (!isWhole(cell) && name !== '' && mayBeSame(cell, name.replace(/(?:amp|lt|gt|quot);/g, '')));
+  isSame(cell, name) ||
+  (mayLackLetters(cell, name) && name !== '' && mayBeSame(cell, name.replace(/(?:amp|lt|gt|quot);/g, '')));
+
+/** Canvas may drop accents from a file's name, so there `?` can stand for a letter that looks plain. */
+const isWhole = (name: string): boolean => isReadable(name) && !name.includes('?');
 
 const countLetters = (name: string): number => wordsOf(name).join('').length;
 
@@ -53,12 +57,14 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     .map(({ source }) => submitterOf(source.file))
     .map((one) => one && { ...one, folder: asFolder(one.name) });
 
-  /** A name that isn't whole counts only if no other student's fits as many letters. */
+  /** A name that isn't whole must account for the whole text, and no other student's may fit as many letters. */
   function isNamedForCanvas(student: GradeSheetStudent, text: string): boolean {
     if (!hasName(text, student.name)) return false;
     const fitsAsWell = (other: GradeSheetStudent): boolean =>
       other !== student && countLetters(other.name) >= countLetters(student.name) && hasName(text, other.name);
-    return isWhole(student.name) || (hasThreeLetters(student.name) && !students.some(fitsAsWell));
+    if (isWhole(student.name)) return true;
+    const mostLetters = student.name.replace(/[ -/]/g, '').length;
+    return hasThreeLetters(student.name) && countLetters(text) <= mostLetters && !students.some(fitsAsWell);
   }
 
   /** Older versions of Moodle put the group before the name. */
@@ -94,8 +100,13 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     const own = row && isConfirmed(row, submitter, typedName) ? row : null;
     const group = groups.filter((one) => one.folder === folder && folder !== '' && isReadable(one.name));
     // Two groups may differ only in what can't be read.
-    const mayHide = (cell: string): boolean => !isWhole(cell) && !isSame(cell, name) && mayBe(cell, name);
-    if (groups.some((other) => mayHide(other.name)) || (group.length === 0 && row && !own && !isWhole(row.name)))
+    const mayHide = (cell: string): boolean => !isSame(cell, name) && mayBe(cell, name);
+    // An exact match beyond ASCII shows that the sheet has lost nothing.
+    const isUnicode = !isAscii(name) && (group.length > 0 || (own !== null && isSame(own.name, name)));
+    if (
+      (!isUnicode && groups.some((other) => mayHide(other.name))) ||
+      (group.length === 0 && row && !own && !isWhole(row.name))
+    )
       return sentences(t`The sheet’s names can’t be read well enough to find “${name}”.`, saveAsUtf8Text());
     if (group.length > 0) {
       const members = [...new Set(group.map(({ student }) => student))];

@@ -138,3 +138,12 @@ it('flags no built-in lesson or test', LONG, async () => {
     expect(replay, lesson.title).not.toHaveProperty('isCorrected');
   }
 });
+
+it.each([
+  ['@1000 crash new leader', true],
+  ['@1000 crash n2', false],
+])('after the move %s, a file of engine 10 is flagged: %s', async (move, isFlagged) => {
+  const goal = 'goal Crash n2. {\n  reach n2.role = down\n  solve crash n2\n}\n';
+  const lesson = lessonAfter('await leader') + goal;
+  expect((await gradeOne(lesson, lesson, 10, 1, [move])).students[0]?.mayDiffer).toBe(isFlagged);
+});

@@ -1,5 +1,5 @@
-// Compares a grade sheet's texts with others. If Excel has saved the sheet in a code page, only its ASCII can be read, and
-// the rest proves nothing.
+// Compares a grade sheet's texts with others. If Excel has saved the sheet in a code page, only its ASCII can be read,
+// and the rest proves nothing.
 import { t } from '../translations/translate.ts';
 
 /** Replaces each byte that can't be read by a space. */
@@ -7,8 +7,11 @@ export const readablePart = (text: string): string => text.replaceAll('\ufffd', 
 
 export const isReadable = (text: string): boolean => readablePart(text) === text;
 
-/** Excel writes `?` for a letter that the code page lacks. */
-export const isWhole = (word: string): boolean => isReadable(word) && !word.includes('?');
+/** Whether a cell may have lost letters of a text. Excel writes `?` for those that the code page lacks. */
+export const mayLackLetters = (cell: string, text: string): boolean =>
+  !isReadable(cell) || (cell.includes('?') && !isAscii(text));
+
+export const isAscii = (text: string): boolean => asciiPart(text) === text;
 
 /** Returns what would be readable of any text, in any code page. */
 export const asciiPart = (text: string): string => text.normalize().replace(/[^ -~]/gu, ' ');

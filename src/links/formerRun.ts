@@ -1,4 +1,5 @@
-// Finds the lines from before engine 10 that no line of today repeats exactly. A run with one may differ from its sender's.
+// Finds the lines from before engine 10 that no line of today repeats exactly. A run with one may differ from its
+// sender's.
 import type { Command, Selector, SelectorList } from '../model/scenario/command.ts';
 import { baseSelector, commandSelections, isOneProcess, isShare, listIds } from '../model/scenario/commandTargets.ts';
 import { listDraws } from '../model/scenario/countedCheck.ts';
@@ -41,7 +42,7 @@ function isInexactCommand(command: Command, variables: Variables): boolean {
   return drawn >= 0 && all.slice(drawn + 1).some((side) => listIds(side).length > 0);
 }
 
-const textBefore = ({ start }: Phrase, text: string): string => text.slice(Math.max(0, start - 60), start);
+export const textBefore = ({ start }: Phrase, text: string): string => text.slice(Math.max(0, start - 60), start);
 
 /** The selections that `let` lines store in each variable. */
 export type Variables = ReadonlyMap<string, readonly SelectorList[]>;

@@ -156,3 +156,15 @@ it('a migrated lesson names its former revision, until it is edited', () => {
   expect(formerRevision(edited)).not.toBe(lessonRevision(builtInScenario(text)));
   expect(migrateLesson(migrated)).toBe(migrated);
 });
+
+it.each([
+  ['await answered leader', 'await now >= 0'],
+  ['expect not answered n1, c2; if answered any follower { heal }', 'expect not answered c2; if now >= 0 { heal }'],
+  ['await answered c1; await answered all; note answered n1', null],
+])('opens a stored link with %s', (line, replaced) => {
+  const start = 'raft 1\nclients 2\n';
+  const link = { preset: null, text: start + line, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
+  for (const engine of [1, 11]) expect(migrateLink({ ...link, engine }).text).toBe(link.text);
+  for (const engine of [9, 10]) expect(parse(migrateLink({ ...link, engine }).text).ok).toBe(true);
+  expect(migrateLink({ ...link, engine: 10 }).text).toBe(start + (replaced ? `${replaced}  # was: ${line}` : line));
+});

@@ -2,9 +2,16 @@
 // then, and each becomes a line that spells its old meaning out. docs/reference/upgrading.md lists them.
 
 import type { Process } from '../model/base/ids.ts';
-import { needsMigration } from '../model/base/version.ts';
+import { FIRST_ENGINE, LAST_FAULTY_ENGINE, needsMigration } from '../model/base/version.ts';
 import type { Command, Selector, SelectorList } from '../model/scenario/command.ts';
-import { baseSelector, commandSelections, hasRest, isOneProcess, isShare } from '../model/scenario/commandTargets.ts';
+import {
+  baseSelector,
+  commandSelections,
+  hasRest,
+  isOneProcess,
+  isShare,
+  mayBeClient,
+} from '../model/scenario/commandTargets.ts';
 import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
 import { countStops } from '../model/scenario/director.ts';
 import { processesOf } from '../model/scenario/processes.ts';
@@ -17,16 +24,31 @@ import { printSelection } from '../scenario/printValues.ts';
 import { type Phrase, setupCounts } from '../scenario/reader.ts';
 import { WAS_COMMENT } from '../scenario/sentLength.ts';
 import { applyEdits, type Edit, withoutComments } from '../scenario/sourceText.ts';
-import { hasInexactLine, INEXACT_LINE, listVariables, type Variables } from './formerRun.ts';
+import { hasInexactLine, INEXACT_LINE, listVariables, textBefore, type Variables } from './formerRun.ts';
 import { type Link, textOfLink } from './link.ts';
 import { formerRevision, textRevision, withFormerRevision } from './studentLink.ts';
 
 /** The link must have gone through `upgradeLink`. No built-in text needs a rewrite, so a preset keeps its id. */
-export function migrateLink(link: Link): Link {
+export function migrateLink(stored: Link): Link {
+  const mayNameServers = stored.preset === null && stored.engine >= FIRST_ENGINE && stored.engine <= LAST_FAULTY_ENGINE;
+  const link = mayNameServers ? { ...stored, text: withoutAnsweredServers(stored.text) } : stored;
   if (!needsMigration(link.engine) || link.text === '') return link;
   if (link.preset === null) return { ...link, text: migrateLesson(link.text) };
   const presetLines = textOfLink({ ...link, text: '' }).split('\n').length;
   return { ...link, text: migrateText(textOfLink(link)).split('\n').slice(presetLines).join('\n') };
+}
+
+/** `answered n1` was always true. It's an error since engine 11, which would keep the whole link from opening. */
+function withoutAnsweredServers(text: string): string {
+  if (!/answered/i.test(text)) return text;
+  const edits = listPhrases(text).flatMap((phrase): Edit[] => {
+    const word = /\banswered\s+$/i.exec(textBefore(phrase, text))?.[0];
+    if (phrase.kind !== 'selection' || !word || phrase.selection.every(mayBeClient)) return [];
+    const clients = phrase.selection.filter(mayBeClient);
+    const check = clients.length > 0 ? word + printSelection(clients) : 'now >= 0';
+    return [{ start: phrase.start - word.length, end: phrase.end, text: check }];
+  });
+  return edits.length === 0 ? text : withoutAnsweredServers(withSendersWords(applyEdits(text, edits), text));
 }
 
 /** Like `migrateText`, but a lesson that changes also names its former revision, which its students' files have. */

@@ -15,7 +15,7 @@ import {
   SCRIPT_MESSAGE_KINDS,
   type Selector,
 } from '../model/scenario/command.ts';
-import { findIdOnTwoSides } from '../model/scenario/commandTargets.ts';
+import { findIdOnTwoSides, mayBeClient } from '../model/scenario/commandTargets.ts';
 import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
 import { HARM_KINDS } from '../model/scenario/harm.ts';
 import { groupIds, idsOfKind, processesOf, serverIds } from '../model/scenario/processes.ts';
@@ -409,7 +409,7 @@ function plainConditionArbitrary(setup: Setup): fc.Arbitrary<Condition> {
     record({ kind: kind('balanced'), gids: fc.array(whole(SYNTAX_LIMITS.gid), { maxLength: 3 }) }),
     record({ kind: kind('members'), gid: whole(SYNTAX_LIMITS.gid), servers: serverNames }),
     ...shardAt(setup),
-    record({ kind: kind('answered'), clerks: orNull(clientsIn(selection)) }),
+    record({ kind: kind('answered'), clerks: orNull(clientsIn(selection).map(withoutServers)) }),
     record({ kind: kind('answer'), clerk: selector.map(asClients), value: orNull(word) }),
     record({ kind: kind('violation'), invariant: orNull(fc.constantFrom(...CHECKED_INVARIANTS)) }),
   );
@@ -454,6 +454,9 @@ function selectorArbitrary(setup: Setup): fc.Arbitrary<Selector> {
 }
 
 const clientsIn = (selection: fc.Arbitrary<readonly Selector[]>) => selection.map((list) => list.map(asClients));
+
+const withoutServers = (list: readonly Selector[]): Selector[] =>
+  list.map((one) => (mayBeClient(one) ? one : { kind: 'clerks' }));
 
 function drawn(of: fc.Arbitrary<Selector>): fc.Arbitrary<Selector> {
   return record({ kind: fc.constant('any' as const), count: fc.integer({ min: 1, max: 4 }), of });

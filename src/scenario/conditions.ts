@@ -3,7 +3,7 @@
 import { CHECKED_INVARIANTS } from '../model/raft/invariants.ts';
 import { majority } from '../model/raft/quorum.ts';
 import { MEMBER_LISTS, type Selector, type SelectorList } from '../model/scenario/command.ts';
-import { baseSelector } from '../model/scenario/commandTargets.ts';
+import { baseSelector, mayBeClient } from '../model/scenario/commandTargets.ts';
 import { listUncountedDraws } from '../model/scenario/countedCheck.ts';
 import { HARM_KINDS } from '../model/scenario/harm.ts';
 import {
@@ -187,12 +187,6 @@ export function readCondition(reader: Reader): Condition {
 function readAnswered(reader: Reader): Condition {
   const first = peek(reader);
   const clerks = readOptionalSelection(reader)?.map(asClients) ?? null;
-  const mayBeClient = (selector: Selector): boolean => {
-    const base = baseSelector(selector);
-    return base.kind === 'id'
-      ? base.id.startsWith('c') && base.id !== 'coordinator'
-      : ['clerks', 'name'].includes(base.kind);
-  };
   if (!clerks || clerks.every(mayBeClient)) return { kind: 'answered', clerks };
   throw errorAt(reader, first, { code: 'answered-server', clients: reader.counts.clerks });
 }

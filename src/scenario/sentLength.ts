@@ -1,4 +1,5 @@
-// Measures a scenario's text for the limit on its size. An old text that the migration has rewritten counts as it was sent.
+// Measures a scenario's text for the limit on its size. An old text that the migration has rewritten counts as it was
+// sent.
 import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 
 /** Ends a rewritten line, followed by the sender's words. */

@@ -162,3 +162,8 @@ describe.each(Object.keys(ACTUAL_ELECTIONS))('cut and filtered logs of %s', (nam
       fc.assert(property, runs);
     });
 });
+
+it('lists an election of two rounds that a follower’s log shows, without a time', () => {
+  const { elections } = report([follows(0), loses(3600, C, 9), follows(3602.5, B, 10)]);
+  expect(elections).toMatchObject([{ term: 10, leader: B, time: null }]);
+});

@@ -112,6 +112,9 @@ function runsUpTo(span: ElectionSpan, term: Term, lastWon: Term): boolean {
   if (oldTerm === null) return during.length > 1 && leavesTerm(span);
   if (oldTerm >= term || oldTerm < lastWon) return false;
   if (oldTerm === term - 1) return true;
+  // etcd logs the loss of a leader with the term of the candidate that has caused it.
+  if (firstEventOfKind(during, 'loses-leader')?.term === oldTerm + 1 && !firstEventOfKind(during, 'starts'))
+    return true;
   const first = firstEventOfKind(during, 'stands', 'votes');
   return first !== undefined && (first.term === oldTerm + 1 || !firstEventOfKind(during, 'starts'));
 }

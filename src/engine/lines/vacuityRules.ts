@@ -15,6 +15,7 @@ import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '..
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
 import { actionConditions, allActions, conditionQuantities, mentions } from '../../model/scenario/walkScript.ts';
 import { type ClerkNode, clerksOf, hasActiveWorkload, serversOf, type World } from '../../model/world.ts';
+import { lastIndex } from '../raft/log.ts';
 import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 import { selectorScopeOf } from '../world/measure.ts';
@@ -54,9 +55,27 @@ export function judgePassedCheck(condition: Condition, before: World, world: Wor
   }
 }
 
-/** A `call` line has sent a request for the log in this very millisecond. */
-function findRequestInNoLog(world: World, { lineSteps }: Calls): Vacuity | null {
-  const isJustCalled = ({ id }: ClerkNode): boolean => (lineSteps.get(id) ?? -1) > world.step - world.after;
+/** Without a hit, `new leader` stays true after the first change, so it doesn't wait for the election of a later command. */
+export function findEarlierElection(
+  condition: Condition,
+  world: World,
+  command?: Aftermath['command'],
+): Vacuity | null {
+  if (condition.kind !== 'new leader' || world.director.oldLeaders[0]?.isHit || command?.at !== world.now) return null;
+  return { code: 'earlier-election', commandLine: command.line };
+}
+
+/** A request that has reached no log after this time may have been kept from it on purpose. */
+const JUST_CALLED_MS = 100;
+
+const countEntries = (world: World): number => serversOf(world).reduce((sum, { raft }) => sum + lastIndex(raft.log), 0);
+
+/** A `call` line has just sent a request for the log, and no log has grown since. */
+function findRequestInNoLog(world: World, { lineSteps, startWorlds }: Calls): Vacuity | null {
+  const isJustCalled = ({ id }: ClerkNode): boolean => {
+    const start = lineSteps.has(id) ? startWorlds.get(id) : undefined;
+    return start !== undefined && world.now - start.now < JUST_CALLED_MS && countEntries(world) === countEntries(start);
+  };
   const open = clerksOf(world)
     .filter(isJustCalled)
     .map((clerk) => openRequests(world, clerk).at(-1))

@@ -4,7 +4,7 @@ import type { Event, EventOf } from '../../model/event.ts';
 import { isAsWritten, isInHistory, nextStatement, type ScriptFailure } from '../../model/scenario/director.ts';
 import type { CheckAction, Vacuity, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
 import type { World } from '../../model/world.ts';
-import { type Aftermath, judgeEarlyCheck, judgePassedCheck } from './vacuityRules.ts';
+import { type Aftermath, findEarlierElection, judgeEarlyCheck, judgePassedCheck } from './vacuityRules.ts';
 
 /** `end` is null until the next command. */
 type OpenAftermath = Pick<Aftermath, 'command' | 'before'> & { end: World | null };
@@ -48,7 +48,10 @@ export function watchVacuousChecks(): VacuityWatcher {
     const { line = 0, action } = nextStatement(before.director, before.script) ?? {};
     if (action?.do !== 'await' && action?.do !== 'expect') return;
     if (!isAsWritten(world.director)) return void passes.delete(action);
-    lastPass = { line, world, aftermath, vacuity: judgePassedCheck(action.condition, before, world, calls) };
+    const vacuity =
+      judgePassedCheck(action.condition, before, world, calls) ??
+      findEarlierElection(action.condition, world, aftermath?.command);
+    lastPass = { line, world, aftermath, vacuity };
     passes.set(action, lastPass);
   }
 

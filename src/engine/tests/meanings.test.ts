@@ -250,6 +250,7 @@ describe('the new leader', () => {
     ['await new leader', 'no-old-leader'],
     ['await leader / expect leader != old leader', 'no-old-leader'],
     ['await leader / wait 1s / expect not new leader', undefined],
+    ['await leader / wait 100 / timeout n3 / await new leader / timeout n4 / await new leader', 'earlier-election'],
     ['await leader / wait 100 / timeout n3 / await new leader / expect old leader.role = follower', undefined],
   ])('%s passes, with the warning %s', (lines, code) => {
     const scenario = builtInScenario(`raft 1\n${lines.replaceAll(' / ', '\n')}\nend`);
@@ -314,6 +315,7 @@ describe('logs agree', () => {
     [`crash n5 / ${WRITTEN}`, ''],
     [`pause n5 / ${WRITTEN}`, ''],
     [WRITTEN, 'nodes 1  spares 1'],
+    ['call c1 join 100 / await answered / await settled / crash group 101 / wait 500', 'shards 6  groups 2  nodes 3'],
     ['wait 500 / disconnect s3 / wait 1s', 'shards 6  groups 2  nodes 3'],
     [`disconnect n5 / ${WRITTEN} / snapshot connected / heal / await logs agree`, ''],
     ['call c1 join 100 / await answered / await logs agree', 'shards 4  groups 2  nodes 3'],
@@ -330,6 +332,11 @@ describe('logs agree', () => {
     expect(judge(run(lines).world, 'logs agree')).toMatchObject({ mismatch }),
   );
 
+  it('needs every group that has joined', () => {
+    const { world } = run('call c1 join 100 / await answered / crash group 100', 'shards 6  groups 2  nodes 3');
+    expect(judge(world, 'logs agree')).toMatchObject({ mismatch: { members: ['n1', 'n2', 'n3'] } });
+  });
+
   it.each(['crash followers', 'pause followers', 'crash all'])('has nothing to compare after %s', (line) =>
     expect(judge(run(line).world, 'logs agree')).toMatchObject({ mismatch: { code: 'too-few-logs' } }),
   );
@@ -339,7 +346,8 @@ describe('logs agree', () => {
     ['call c1 get x', '', 'in-no-log'],
     ['call c1 get x', 'read-index on', undefined],
     ['call c1 put x 1 / await answered', '', undefined],
-    ['disconnect c1 / call c1 put x 1 / wait 1', '', undefined],
+    ['call c1 put x 1 / wait 2', '', 'in-no-log'],
+    ['disconnect c1 / call c1 put x 1 / wait 100', '', undefined],
   ])('after %s (%s) gets the warning %s', (lines, setup, code) => {
     const { vacuousChecks } = runWatchedTrial(scenarioOf(`wait 500 / ${lines} / await logs agree`, setup), {
       until: null,

@@ -1,24 +1,33 @@
-// Tells the grader whether a run has met one of the faults that engine 11 has corrected. Its student may have seen another run.
+// Tells the grader whether a run has met one of the faults that engine 11 has corrected. Its student may have seen
+// another run.
 
 import { findLogDifference, findLoneLog } from '../../model/raft/logDifference.ts';
 import { findNewLeader, findOldLeader } from '../../model/raft/oldLeader.ts';
+import type { Command } from '../../model/scenario/command.ts';
 import { nextStatement } from '../../model/scenario/director.ts';
 import { mentions } from '../../model/scenario/walkScript.ts';
 import { serversOf, type World } from '../../model/world.ts';
 
-/** Whether engine 10 may have drawn otherwise on the way to `world`, or read the line that runs there in another way. */
-export function meetsCorrection(before: World, world: World): boolean {
-  if (world.director.draws.isCorrected) return true;
-  const { oldLeaders, stop } = before.director;
+/** Returns the command or the conditions that steer the step from `before` to `world`. An `expect` doesn't. */
+function findSteeringLine(before: World, world: World): object | undefined {
   const { action } = nextStatement(before.director, before.script) ?? {};
-  // Only the line's own conditions and commands count. The result of an `expect` doesn't steer the run.
-  const line = action?.do === 'reveal' ? stop?.action : { ...action, body: null, options: null };
-  if (!action || action.do === 'expect' || action.do === 'always') return false;
-  if (action.do !== 'await' && action.do !== 'goal' && world.director === before.director) return false;
-  const servers = serversOf(world);
+  if (action?.do === 'await' || action?.do === 'goal') return action;
+  if (world.director === before.director) return undefined;
+  if (action?.do === 'reveal') return before.director.stop?.action;
+  if (action?.do === 'if') return action.condition;
+  return action?.do === 'command' ? action.command : action?.do === 'let' ? action : undefined;
+}
+
+/** Whether engine 10 may have drawn otherwise so far, or read this step's line or `move` in another way. */
+export function meetsCorrection(before: World, world: World, move: Command | undefined): boolean {
+  if (world.director.draws.isCorrected) return true;
+  const line = move ?? findSteeringLine(before, world);
+  if (!line) return false;
+  const { oldLeaders } = before.director;
+  const servers = serversOf('type' in line ? before : world);
   const [latest] = oldLeaders;
   if (mentions(line, 'old leader')) {
-    const isTransfer = action.do === 'command' && action.command.type === 'transfer';
+    const isTransfer = 'type' in line && line.type === 'transfer';
     if (isTransfer || (!latest?.isHit && findOldLeader(oldLeaders, servers))) return true;
   }
   if (mentions(line, 'new leader') && latest)

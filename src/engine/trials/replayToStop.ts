@@ -2,7 +2,7 @@
 
 import type { Tick } from '../../model/base/ids.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
-import type { CommandType } from '../../model/scenario/command.ts';
+import type { Command, CommandType } from '../../model/scenario/command.ts';
 import { isGoalOpen } from '../../model/scenario/director.ts';
 import { MOVE_MS } from '../../model/scenario/puzzle.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
@@ -41,8 +41,8 @@ export function replayToStop(
   hasTime: () => boolean,
 ): StopReplay {
   let isCorrected = false;
-  const outcome = findOutcome(scenario, number, data, hasTime, (before, world) => {
-    isCorrected ||= meetsCorrection(before, world);
+  const outcome = findOutcome(scenario, number, data, hasTime, (...step) => {
+    isCorrected ||= meetsCorrection(...step);
   });
   return isCorrected ? { ...outcome, isCorrected: true } : outcome;
 }
@@ -52,7 +52,7 @@ function findOutcome(
   number: number,
   data: JobData | undefined,
   hasTime: () => boolean,
-  onStep: (before: World, world: World) => void,
+  onStep: (before: World, world: World, move: Command | undefined) => void,
 ): StopOutcome {
   const moves = scenario.userCommands;
   let place: RunPosition = { world: simulatedSource(scenario, CHECKED_STEPPER, data).start, done: 0 };
@@ -70,7 +70,7 @@ function findOutcome(
     if (next.world === place.world) return { kind: 'missed' };
     const move = next.done > place.done ? moves[place.done] : undefined;
     if (move && !isAllowed(place.world, move)) return { kind: 'not-allowed', move: place.done };
-    onStep(place.world, next.world);
+    onStep(place.world, next.world, move?.command);
     place = next;
   }
   return { kind: 'too-slow' };

@@ -14,8 +14,9 @@ export interface Draws {
 }
 
 /**
- * Returns the draws of the step after `before`. Their ordinal is the count of steps in `before`'s millisecond. For the first
- * step of a millisecond, that is the previous one's count, which a later step can reach again. That step then gets 0.
+ * Returns the draws of the step after `before`. Their ordinal is the count of steps in `before`'s millisecond. For the
+ * first step of a millisecond, that is the previous one's count, which a later step can reach again. That step then
+ * gets 0.
  */
 export function drawsAfter({ after, director }: World, now: Tick): Draws {
   const { first } = director.draws;

@@ -1,4 +1,5 @@
-// Notes the leader that a command has hit, or that the script has seen first, for the selectors `old leader` and `new leader`.
+// Notes the leader that a command has hit, or that the script has seen first, for the selectors `old leader` and `new
+// leader`.
 
 import type { NodeId } from '../../model/base/ids.ts';
 import { leadersOf, reachedVoters, reachesMajority, serversInGroup } from '../../model/raft/group.ts';

@@ -15,8 +15,8 @@ export interface SelectableNode {
 }
 
 /**
- * Picks `count` ids at random. `salt` tells different draws at the same moment apart. An id with a higher `reluctance` is
- * taken only if too few others are left.
+ * Picks `count` ids at random. `salt` tells different draws at the same moment apart. An id with a higher `reluctance`
+ * is taken only if too few others are left.
  */
 export type DrawSome = (
   ids: readonly NodeId[],
@@ -154,7 +154,10 @@ export function selectIds<S extends SelectableNode>(
   }
 }
 
-/** Returns 0 unless `any` passes over the process. It least wants the link's other end, and then a server that isn't a member. */
+/**
+ * Returns 0 unless `any` passes over the process. It least wants the link's other end, and then a server that isn't a
+ * member.
+ */
 function reluctanceToDraw<S extends SelectableNode>(view: SelectorView<S>, any: Selector, id: NodeId): number {
   if (view.otherEnd?.includes(id)) return 3;
   const server = view.servers.find((known) => known.id === id);

@@ -43,7 +43,10 @@ export function findLeaderNode(nodes: readonly Node[], unplugged: readonly NodeI
   return leader;
 }
 
-/** Picks `count` ids at random, keeping their order. Each id has its own rank, so leaving one out doesn't reorder the others. */
+/**
+ * Picks `count` ids at random, keeping their order. Each id has its own rank, so leaving one out doesn't reorder the
+ * others.
+ */
 function drawSome({ setup, draws }: SelectorScope, ...[ids, count, salt, reluctance]: Parameters<DrawSome>): NodeId[] {
   if (count === 0 || count >= ids.length) return ids.slice(0, count);
   const ranked = ids

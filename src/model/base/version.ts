@@ -16,7 +16,7 @@ export const LAST_MIGRATED_ENGINE = 9;
 export const needsMigration = (engine: number): boolean => engine >= FIRST_ENGINE && engine <= LAST_MIGRATED_ENGINE;
 
 /** The last engine in which random choices could repeat, and `new leader` and `logs agree` could be wrong. */
-export const LAST_CORRECTED_ENGINE = 10;
+export const LAST_FAULTY_ENGINE = 10;
 
 /** The version of the set of fields that a link's state fingerprint covers (engine/base/stateFingerprint.ts). */
 export const FINGERPRINT_VERSION = 1;

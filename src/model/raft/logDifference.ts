@@ -4,6 +4,7 @@ import type { LogIndex, NodeId } from '../base/ids.ts';
 import { isEqual } from '../base/isEqual.ts';
 import { at } from '../base/list.ts';
 import { CONTROLLER_GROUP } from '../kv/shard.ts';
+import { newestShardConfig } from '../kv/worldShardConfigs.ts';
 import type { LogDifference } from '../problems/mismatch.ts';
 import { groupIds } from '../scenario/processes.ts';
 import type { ServerNode, World } from '../world.ts';
@@ -13,7 +14,9 @@ import type { Entry, Log } from './raft.ts';
 
 type Cluster = Pick<World, 'nodes' | 'processes'>;
 
-/** Returns the members of each group. The shard controller's log never rests, because the other groups keep asking it. */
+/**
+ * Returns the members of each group. The shard controller's log never rests, because the other groups keep asking it.
+ */
 function listMembers(world: Cluster): ServerNode[][] {
   const groups = groupIds(world.processes);
   return groups
@@ -26,9 +29,12 @@ function listMembers(world: Cluster): ServerNode[][] {
 
 const isRunning = ({ health }: ServerNode): boolean => health === 'up';
 
-/** Returns a group in which too few members run to compare their logs, or null. */
-export function findLoneLog(world: Cluster): { readonly members: readonly NodeId[] } | null {
-  const lone = listMembers(world).find((members) => members.filter(isRunning).length < Math.min(2, members.length));
+/** Returns a group in which too few members run to compare their logs, or null. One that has left may be off. */
+export function findLoneLog(world: World): { readonly members: readonly NodeId[] } | null {
+  const joined = world.setup.shards > 0 ? Object.keys(newestShardConfig(world).groups).map(Number) : [];
+  const lone = listMembers(world)
+    .filter(([member]) => joined.length === 0 || (member && joined.includes(member.group)))
+    .find((members) => members.filter(isRunning).length < Math.min(2, members.length));
   return lone ? { members: lone.map(({ id }) => id) } : null;
 }
 

@@ -11,7 +11,10 @@ const knowsSuccessor = ({ group, raft: { role, currentTerm, log } }: ServerNode,
   group === old.group &&
   (role.kind === 'leader' ? currentTerm : (at(log.entries, log.entries.size - 1)?.term ?? log.baseTerm)) > old.term;
 
-/** Returns the leader among these servers that was hit last. Without a hit, it's the first one seen, once that is replaced. */
+/**
+ * Returns the leader among these servers that was hit last. Without a hit, it's the first one seen, once that is
+ * replaced.
+ */
 export const findOldLeader = (
   oldLeaders: readonly OldLeader[],
   servers: readonly ServerNode[],
@@ -21,7 +24,9 @@ export const findOldLeader = (
       servers.some(({ id }) => id === old.id) && (old.isHit || servers.some((server) => knowsSuccessor(server, old))),
   );
 
-/** Returns a running, connected leader of a later term than its group's old one. After a hit, only that group counts. */
+/**
+ * Returns a running, connected leader of a later term than its group's old one. After a hit, only that group counts.
+ */
 export function findNewLeader(
   oldLeaders: readonly OldLeader[],
   servers: readonly ServerNode[],

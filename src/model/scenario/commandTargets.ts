@@ -58,6 +58,12 @@ export const hasRest = (selection: SelectorList): boolean => selection.some(({ k
 /** Returns the word that a selector narrows or draws from: `followers` for `any 2 followers of 101`. */
 export const baseSelector = (selector: Selector): Selector => ('of' in selector ? baseSelector(selector.of) : selector);
 
+/** A variable may hold clients. So may `all`, where only clients can stand. */
+export function mayBeClient(selector: Selector): boolean {
+  const base = baseSelector(selector);
+  return base.kind === 'id' ? /^c\d/.test(base.id) : ['clerks', 'name', 'all'].includes(base.kind);
+}
+
 /** Whether a selector is `majority` or `minority`, of all servers or of one group. */
 export function isShare(selector: Selector): boolean {
   const { kind } = selector.kind === 'of' ? selector.of : selector;

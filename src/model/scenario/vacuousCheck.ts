@@ -19,6 +19,7 @@ export type Vacuity = CodedUnion<{
   'too-early': { commandLine: number; at: Tick; falseAt: Tick };
   'earlier-answer': { judged: ClientOp; open: ClientOp };
   'change-not-begun': { open: ClientOp };
+  'earlier-election': { commandLine: number };
   'in-no-log': { open: ClientOp };
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };

@@ -19,7 +19,7 @@ import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
 import { withoutAuthorsComments } from '../../links/studentLink.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
-import { ENGINE_VERSION, needsMigration } from '../../model/base/version.ts';
+import { ENGINE_VERSION, FIRST_ENGINE } from '../../model/base/version.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { type LinkProblem, mayBeNewer } from '../../model/problems/linkProblem.ts';
 import { countStops } from '../../model/scenario/director.ts';
@@ -187,7 +187,7 @@ export async function openLink(
   if (linked === null) return NOT_LOADED;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkError(target.error);
-  const isOld = needsMigration(target.link.engine) && target.link.text !== '';
+  const isOld = target.link.engine >= FIRST_ENGINE && target.link.engine < ENGINE_VERSION && target.link.text !== '';
   const link = isOld ? await withMigration(target.link) : target.link;
   if (link === null) return NOT_LOADED;
   const read = scenarioOfLink(
@@ -307,7 +307,7 @@ function loadLinkedTexts(): Promise<LinkedTexts | null> {
   );
 }
 
-/** Loads the migration, which only old links need, and applies it. Returns null if the download fails. */
+/** Loads the migration, and applies it. Returns null if the download fails. */
 async function withMigration(link: Link): Promise<Link | null> {
   const migration = await import('../../links/migration.ts').catch(() => null);
   return migration?.migrateLink(link) ?? null;

@@ -79,7 +79,7 @@ export function selectCountedTryNote(state: PageState): string {
   }
   if (selectIsJudgedByOtherRun(state)) {
     const answer = quotedChoice(stop, stop.right);
-    return t`Your answer is judged by your earlier moves. In this run, the answer is “${answer}”.`;
+    return t`Your answer is judged by the run in which you gave it. In this run, the answer is “${answer}”.`;
   }
   const isUnchecked = first.right === null && state.triesStatus === 'failed';
   return isUnchecked ? t`Your answer couldn’t be checked here.` : '';

@@ -54,15 +54,17 @@ export function attemptAt(open: OpenLesson): Attempt {
   // The last record wins, because those of a loaded file come first.
   const records = readAttempts()
     .filter((attempt) => [revision, formerRevision(scenario)].includes(attempt.revision))
-    .map((attempt) => ({ ...attempt, tries: listTriesWithEngines(attempt).filter(isOfRun(scenario, attempt)) }));
+    .map((attempt) => ({ ...attempt, tries: listTriesWithEngines(attempt).filter(countsIn(scenario, attempt)) }));
   return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };
 }
 
 /** It costs several parses, and the page asks at every stop. */
 const hasFormerRun = new WeakMap<Scenario['script'], boolean>();
 
-/** One revision can have two runs, because some lines had other meanings before engine 10. A try counts only in its own. */
-const isOfRun =
+/**
+ * One revision can have two runs, because some lines had other meanings before engine 10. A try counts only in its own.
+ */
+const countsIn =
   (scenario: Scenario, { revision }: Attempt) =>
   (first: FirstTry): boolean => {
     if (!needsMigration(engineOfTry(first))) return revision === lessonRevision(scenario);
@@ -75,7 +77,7 @@ const isOfRun =
 /** Saves an attempt, together with the tries of its revision that belong to the other run. */
 function saveWithOtherRun(attempt: Attempt, scenario: Scenario): void {
   const stored = readAttempts().find(({ revision }) => revision === attempt.revision);
-  const others = stored ? listTriesWithEngines(stored).filter((first) => !isOfRun(scenario, stored)(first)) : [];
+  const others = stored ? listTriesWithEngines(stored).filter((first) => !countsIn(scenario, stored)(first)) : [];
   saveAttempt({ ...attempt, tries: [...others, ...attempt.tries] });
 }
 

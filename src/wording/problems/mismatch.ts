@@ -60,7 +60,7 @@ const CLUSTER: TextsByCode<ClusterMismatch> = {
       term !== otherTerm && t`${node} has term ${term} there, and ${other} has term ${otherTerm}.`,
     );
   },
-  'too-few-logs': ({ members }) => t`Too few of ${andList(members)} are running to compare their logs.`,
+  'too-few-logs': ({ members }) => t`The logs can’t be compared, because too few of ${andList(members)} are running.`,
   'too-few': ({ nodes, wanted }) =>
     nodes.length === 0
       ? t`It’s true for none of them.`

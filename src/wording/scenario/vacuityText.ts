@@ -66,10 +66,13 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
         t`To check that another server leads, use “leader != ${server}”.`,
       );
     }
+    case 'earlier-election':
     case 'no-old-leader': {
       const naming = verbatim`let old = leader`;
       return sentences(
-        t`There is no old leader yet, so this says nothing about a change of leader.`,
+        vacuity.code === 'earlier-election'
+          ? t`This accepts a leader that was elected before line ${vacuity.commandLine}.`
+          : t`There is no old leader yet, so this says nothing about a change of leader.`,
         t`To mean an earlier leader, put “${naming}” above, and use “$old”.`,
       );
     }

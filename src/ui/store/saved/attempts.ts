@@ -1,6 +1,6 @@
 // Stores the reader's first try at each question and goal of a test or a lecturer's lesson, so that a reload can't take it back.
 import * as v from 'valibot';
-import { LAST_MIGRATED_ENGINE } from '../../../model/base/version.ts';
+import { LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE } from '../../../model/base/version.ts';
 import { readSaved, updateSaved } from './saved.ts';
 import { arrayOrEmpty, objectOrEmpty, type SavedFields } from './savedFormat.ts';
 import { STORAGE_KEYS } from './storage.ts';
@@ -83,6 +83,7 @@ export const engineOfTry = ({ engine = LAST_MIGRATED_ENGINE }: FirstTry): number
 
 /** Returns an attempt's tries, each with its engine. Only engine 10 has stored a `time` without one. */
 export function listTriesWithEngines({ tries, time }: Attempt): FirstTry[] {
-  const guess = ({ moves }: FirstTry): number => LAST_MIGRATED_ENGINE + Number(time !== undefined && !moves?.length);
+  const guess = ({ moves }: FirstTry): number =>
+    time !== undefined && !moves?.length ? LAST_FAULTY_ENGINE : LAST_MIGRATED_ENGINE;
   return tries.map((first) => ({ ...first, engine: first.engine ?? guess(first) }));
 }
