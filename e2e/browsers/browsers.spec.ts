@@ -171,8 +171,14 @@ const BESIDE_CHROMIUM: Checks = {
     await driver.type('; expect no leader');
     await sees('.script-verdict', 'Line 2 fails');
     await click('.button.play');
-    await driver.type('?');
+    await driver.type('q?');
     await sees('dialog h2', 'Help');
+    const text = () =>
+      driver.evaluate(
+        () => document.querySelector('.code-editor')?.shadowRoot?.querySelector('.cm-content')?.textContent,
+        null,
+      );
+    expect(await text()).not.toContain('q');
   },
 
   async 'a lab test passes'({ open, click, sees }) {

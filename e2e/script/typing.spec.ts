@@ -106,11 +106,19 @@ test('the cursor comes back after a menu, a dialog, and a control that isn’t t
 
   await test.step('the editor’s controls, the top bar, a panel’s size and a notice', async () => {
     const controls = ['Make the side column large', 'Show all panels', /^Undo/, 'Next line', 'Play'];
-    for (const control of [...controls.map((name) => button(page, name).first()), lineNumber(page)]) {
+    for (const control of [
+      ...controls.map((name) => button(page, name).first()),
+      lineNumber(page),
+      page.locator('.topbar h1'),
+      page.locator('.script-foot'),
+    ]) {
       await control.click();
       await expectTyping(page);
     }
     await playground.command('Start a branch here');
+    await page.locator('.notice h3').dblclick({ position: { x: 8, y: 8 } });
+    expect(await page.evaluate(() => getSelection()?.toString().trim())).not.toBe('');
+    await textOf(page).focus();
     await button(page, 'Dismiss').click();
     await expectTyping(page);
   });

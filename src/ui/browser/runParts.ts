@@ -1,4 +1,5 @@
-// The parts of the page that belong to the run. Beside an editor, letters are shortcuts only while one of them has the focus.
+// The parts of the page that belong to the run. Beside an editor, letters are shortcuts only while one of them has the
+// focus.
 import { isUsable, restFocusOn } from './keepFocus.ts';
 
 /** The picture, and what stands in for it in a lesson's preview and in Build. */

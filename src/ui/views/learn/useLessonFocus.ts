@@ -4,7 +4,6 @@ import { useEffect, useLayoutEffect } from 'react';
 import { focusSource, isUsingKeys } from '../../browser/focusSource.ts';
 import { NO_CONTROL } from '../../browser/keepFocus.ts';
 import { moveFocus } from '../../browser/moveFocus.ts';
-import { isFocusAwayFromRun } from '../../browser/runParts.ts';
 import type { LessonState } from '../../lessons/lesson.ts';
 import { isEmbedded } from '../../store/embedded.ts';
 import { selectIsPresenting, selectScenario } from '../../store/selectors.ts';
@@ -56,9 +55,11 @@ function lead(): void {
 /** The focus stays where a reader has put it for something else, such as Back, the dots or the logs. */
 function mayLead(isGoalReached: boolean): boolean {
   const focused = document.activeElement;
-  if (!focused || !document.hasFocus() || !isUsingKeys() || isFocusAwayFromRun()) return false;
+  if (!focused || !document.hasFocus() || !isUsingKeys()) return false;
   // A remote control sends keys too, and a hall shouldn't see a focus ring.
-  if (focused.matches(NO_CONTROL)) return !isEmbedded && !selectIsPresenting(pageStore.getState());
+  const state = pageStore.getState();
+  // In the editor, the keys may be meant for the text.
+  if (focused.matches(NO_CONTROL)) return !isEmbedded && !selectIsPresenting(state) && !state.isPreview;
   const done = `.lesson-forward, .lesson-choices${isGoalReached ? ', .ring' : ''}`;
   return focusSource() !== 'pointer' && focused.closest(done) !== null;
 }

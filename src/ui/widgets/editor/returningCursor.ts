@@ -11,9 +11,10 @@ import { pageStore } from '../../store/store.ts';
 
 const MENUS = '[role=menu], [popover], .context-menu';
 const OPENERS = '[aria-haspopup], [popovertarget]';
-/** The controls of the editors, the top bar, the notices and the panels' sizes. Another area has another picture. */
-const RETURNING = `.code-editor, #tab-scenario, .pane-size, [role=separator],
-  :is([data-editor], .write-head, .exercises, .topbar, .notices) button:not(.area:not([aria-current]))`;
+const RETURNING =
+  '[data-editor], #tab-scenario, .write-head, .exercises, .topbar, .notices, .pane-size, [role=separator]';
+/** It leads to another screen, with another picture. */
+const OTHER_AREA = '.area:not([aria-current])';
 
 const editors = new Set<EditorView>();
 /** Whether a text had the cursor when the current press, menu or dialog began. It's false at all other times. */
@@ -38,7 +39,7 @@ const isMenuOfRun = (menu: Element): boolean =>
   findRunPart(document.querySelector(`[aria-controls="${menu.id}"]`) ?? menu) !== null;
 
 function leadsBackToText({ target, button }: MouseEvent): boolean {
-  if (!(target instanceof Element)) return false;
+  if (!(target instanceof Element) || target.closest(OTHER_AREA)) return false;
   const menu = target.closest(MENUS);
   if (menu) return !isMenuOfRun(menu);
   return button === 2 || target.closest(`dialog, [role=dialog], .backdrop, ${OPENERS}, ${RETURNING}`) !== null;
@@ -49,7 +50,8 @@ function returnCursor(): void {
   if (!isCursorAway) return;
   if (isLayerOpen()) return returnCursorSoon();
   isCursorAway = false;
-  if (!mayOpenKeyboard() && !isFocusOutside()) findEditorInSight()?.focus();
+  // The user may have selected a message, to copy it.
+  if (!mayOpenKeyboard() && !isFocusOutside() && !getSelection()?.toString().trim()) findEditorInSight()?.focus();
 }
 
 function returnCursorSoon(): void {
@@ -64,7 +66,7 @@ function onPress(press: MouseEvent): void {
 /** A key chooses in a menu without a press, and in a server's menu without a click. */
 function onChoice(event: MouseEvent | KeyboardEvent): void {
   const menu = event.target instanceof Element && event.target.closest(MENUS);
-  const isChoice = event instanceof MouseEvent || (event.key.length === 1 && pageStore.getState().contextMenu !== null);
+  const isChoice = event instanceof MouseEvent || (pageStore.getState().contextMenu !== null && event.key.length === 1);
   if (menu && isChoice && isMenuOfRun(menu)) isCursorAway = false;
 }
 
@@ -109,8 +111,10 @@ export const returningCursor = ViewPlugin.define(
   },
   {
     eventObservers: {
-      // A key has opened the search, or a menu has finished loading.
       blur(_, editor) {
+        // WebKit leaves its caret in the text, and would go on typing there.
+        if (editor.root.activeElement !== editor.contentDOM) getSelection()?.removeAllRanges();
+        // A key has opened the search, or a menu has finished loading.
         if (!editors.has(editor) || !isLayerOpen()) return;
         isCursorAway = true;
         returnCursorSoon();
