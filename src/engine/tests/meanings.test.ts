@@ -294,17 +294,19 @@ describe('the new leader', () => {
   );
   const later = fc.constantFrom('wait 10', 'wait 600', 'restart down', 'resume servers', 'heal', 'crash any follower');
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
-    it(`is never the one that the fault has hit (${runs.numRuns} scripts)`, suite, () => {
+    it(`leads a later term than the one that the fault has hit (${runs.numRuns} scripts)`, suite, () => {
       let found = 0;
-      const isOther = fc.property(fc.nat(999), fault, fc.array(later, { maxLength: 3 }), (seed, first, lines) => {
-        const script = ['let old = leader', first, ...lines, 'await new leader within 1s'].join(' / ');
+      const isLater = fc.property(fc.nat(999), fault, fc.array(later, { maxLength: 3 }), (seed, first, lines) => {
+        const script = ['let old = leader / let hit = leader.term', first, ...lines, 'await new leader within 1s'].join(
+          ' / ',
+        );
         const { world, ok } = run(script, `seed ${seed}`);
         expect(select(world, 'old leader')).toEqual(world.director.names.old);
-        expect(judge(world, 'leader != $old').holds).toBe(ok);
+        expect(judge(world, 'leader.term > $hit').holds).toBe(ok);
         expect(select(world, 'new leader').length).toBe(Number(ok));
         found += Number(ok);
       });
-      fc.assert(isOther, runs);
+      fc.assert(isLater, runs);
       expect(found).toBeGreaterThan(runs.numRuns / 3);
     });
 });
