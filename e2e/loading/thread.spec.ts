@@ -41,6 +41,7 @@ test('a thread that dies is replaced, and nothing is lost', async ({ playground 
   await playground.hasByHand('crash n3', 'cut n1 > n2');
   expect((await playground.shared()).fingerprint).toBe(fingerprint);
 
+  await playground.node('n1').focus();
   await page.keyboard.press('u');
   await playground.hasByHand('crash n3');
   await page.keyboard.press('ArrowRight');
@@ -60,6 +61,7 @@ test('what is pressed while the run is taken up again is done to all of it', asy
   await playground.command('crash n5');
   await playground.hasByHand('timeout n2', 'crash n5');
 
+  await playground.node('n1').focus();
   await kill(playground);
   await page.keyboard.press('u');
   await page.keyboard.press('ArrowRight');
