@@ -30,8 +30,8 @@ export interface Measured {
   readonly detail: string;
 }
 
-/** The speeds at which the budgets hold as written: the loop's in steps/s, and the page's in frames/s. */
-const REFERENCE_SPEEDS: Readonly<Record<Calibration, number>> = { loop: 1_100_000, page: 45 };
+/** The speeds at which the budgets hold as written: the loop's in steps/s on Node 26, and the page's in frames/s. */
+const REFERENCE_SPEEDS: Readonly<Record<Calibration, number>> = { loop: 2_750_000, page: 45 };
 
 export const calibrationOf = (row: Benchmark): Calibration => row.calibration ?? 'loop';
 
