@@ -15,7 +15,8 @@ import type { Entry, Log } from './raft.ts';
 type Cluster = Pick<World, 'nodes' | 'processes'>;
 
 /**
- * Returns the members of each group. The shard controller's log never rests, because the other groups keep asking it.
+ * Returns the members of each group. It leaves out the shard controller, whose log keeps growing because the other
+ * groups keep querying it.
  */
 function listMembers(world: Cluster): ServerNode[][] {
   const groups = groupIds(world.processes);
@@ -29,7 +30,10 @@ function listMembers(world: Cluster): ServerNode[][] {
 
 const isRunning = ({ health }: ServerNode): boolean => health === 'up';
 
-/** Returns a group in which too few members run to compare their logs, or null. One that has left may be off. */
+/**
+ * Returns a group in which too few members run to compare their logs, or null. A group outside the shard configuration
+ * may be down.
+ */
 export function findLoneLog(world: World): { readonly members: readonly NodeId[] } | null {
   const joined = world.setup.shards > 0 ? Object.keys(newestShardConfig(world).groups).map(Number) : [];
   const lone = listMembers(world)

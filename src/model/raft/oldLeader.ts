@@ -1,15 +1,14 @@
 // Finds the servers that `old leader` and `new leader` mean.
 
 import type { NodeId } from '../base/ids.ts';
-import { at } from '../base/list.ts';
+import { last } from '../base/list.ts';
 import type { OldLeader } from '../scenario/director.ts';
 import type { ServerNode } from '../world.ts';
 import { leadersOf } from './group.ts';
 
 /** Whether a server leads after the old leader's term, or has an entry from such a leader. */
 const knowsSuccessor = ({ group, raft: { role, currentTerm, log } }: ServerNode, old: OldLeader): boolean =>
-  group === old.group &&
-  (role.kind === 'leader' ? currentTerm : (at(log.entries, log.entries.size - 1)?.term ?? log.baseTerm)) > old.term;
+  group === old.group && (role.kind === 'leader' ? currentTerm : (last(log.entries)?.term ?? log.baseTerm)) > old.term;
 
 /**
  * Returns the leader among these servers that was hit last. Without a hit, it's the first one seen, once that is

@@ -58,7 +58,7 @@ export function attemptAt(open: OpenLesson): Attempt {
   return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };
 }
 
-/** It costs several parses, and the page asks at every stop. */
+/** Caches `keepsFormerRun`, which parses the text several times and is needed at every stop. */
 const hasFormerRun = new WeakMap<Scenario['script'], boolean>();
 
 /**

@@ -17,11 +17,15 @@ export function expectationsOf(server: ServerNode): ReadonlyMap<string, Conditio
   return new Map<string, Condition>([...values, ...fieldExpectations(server).map((one) => [one.field, one] as const)]);
 }
 
-/** Returns the conditions on the whole cluster that hold now, by name. The leaders' need an old leader. */
+/**
+ * Returns the conditions on the whole cluster that hold now, by name. `new leader` and `old leader` are offered only if
+ * there is an old leader.
+ */
 export function clusterExpectations(world: World): ReadonlyMap<string, Condition> {
   const { oldLeaders } = world.director;
   const servers = serversOf(world);
-  const old = servers.find(({ id }) => id === findOldLeader(oldLeaders, servers)?.id);
+  const oldId = findOldLeader(oldLeaders, servers)?.id;
+  const old = servers.find(({ id }) => id === oldId);
   const conditions = new Map<string, Condition>();
   if (old && findNewLeader(oldLeaders, servers, world.unplugged)) conditions.set('new leader', { kind: 'new leader' });
   const role = old && fieldExpectations(old).find(({ field }) => field === 'role');
