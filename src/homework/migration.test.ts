@@ -7,6 +7,7 @@ import { builtInScenario } from '../content/builtInScenario.ts';
 import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
 import { buildQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
+import { runTrial } from '../engine/trials/trial.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { migrateLesson } from '../links/migration.ts';
 import { textRevision } from '../links/studentLink.ts';
@@ -116,6 +117,22 @@ it.each([
   const lesson = lessonAfter(lines);
   const flags = [10, 11].map(async (version) => (await gradeOne(lesson, lesson, version, 1)).students[0]?.mayDiffer);
   expect(await Promise.all(flags)).toEqual([isFlagged, false]);
+});
+
+it.each([
+  ['let a = any server', 'let b = any server'],
+  ['choose { 1% { wait 0 } }', 'choose { 50% { let b = 1 } }'],
+])('flags “%s” before “%s” only if the second choice has changed', async (first, second) => {
+  const found = new Set<boolean>();
+  for (let seed = 1; seed <= 16; seed++) {
+    const lesson = (line: string) => lessonAfter(`nodes 3  seed ${seed} / wait 5 / ${line} / ${second}`);
+    const run = (line: string) => runTrial(builtInScenario(`${lesson(line)}end`), { until: null }).world;
+    // A line that draws nothing leaves the second choice as engine 10 made it.
+    const isChanged = String(run(first).director.names.b) !== String(run('let a = 0').director.names.b);
+    expect((await gradeOne(lesson(first), lesson(first), 10, 1)).students[0]?.mayDiffer).toBe(isChanged);
+    found.add(isChanged);
+  }
+  expect(found.size).toBe(2);
 });
 
 it('flags an answer from engine 10 in a later file', async () => {

@@ -9,6 +9,7 @@ import { parse } from '../../scenario/parse.ts';
 import { commandRefusalLine, scriptProblemLine } from '../../wording/problemLine.ts';
 import { worldFingerprint } from '../base/worldFingerprint.fixture.ts';
 import { createWorld } from './create.ts';
+import { drawsAfter } from './draws.ts';
 import { resolvePartitionSides } from './selectors.ts';
 import { nextStepAt, step } from './step.ts';
 
@@ -222,7 +223,7 @@ describe('the sides of a partition', () => {
     const scene = {
       nodes: world.nodes,
       setup: { ...world.setup, seed: 5 },
-      draws: { now: 0, ordinal: () => 0 },
+      draws: drawsAfter({ ...world, after: 0 }, 0),
       isTakingOut: false,
       unplugged: [],
       names: {},

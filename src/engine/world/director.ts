@@ -13,8 +13,7 @@ import {
   stopScript,
 } from '../../model/scenario/director.ts';
 import type { Condition, Statement } from '../../model/scenario/scenario.ts';
-import type { World } from '../../model/world.ts';
-import { serversOf } from '../../model/world.ts';
+import { serversOf, type World } from '../../model/world.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { createRecorder, type EventRecorder, recordCause, setCauseToStep } from '../base/eventRecorder.ts';
 import { rand } from '../base/rand.ts';
@@ -30,7 +29,7 @@ import {
 import type { ConditionResult } from './conditionResult.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { Transition, WorldDraft } from './draft.ts';
-import { drawsOfStep } from './draws.ts';
+import { drawsOfStep, type Ordinal } from './draws.ts';
 import { describeFailedCheck } from './failedCheck.ts';
 import { withFirstLeaders } from './leaderHits.ts';
 import { evaluateAmount, selectorScopeOf } from './measure.ts';
@@ -184,8 +183,9 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
       return proceed(draft, now);
     }
     case 'wait': {
-      const ordinal = action.ticks[0] === action.ticks[1] ? 0 : drawsOfStep(draft).ordinal('wait');
-      return proceed(draft, now + randomDuration(draft, 'wait', 'script', action.ticks, ordinal));
+      const [shortest, longest] = action.ticks;
+      const choice = (ordinal: Ordinal): Tick => randomDuration(draft, 'wait', 'script', action.ticks, ordinal('wait'));
+      return proceed(draft, now + (shortest === longest ? shortest : drawsOfStep(draft).draw(choice)));
     }
     case 'expect':
       check(draft, line, action.condition);
@@ -220,8 +220,9 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
     case 'if':
       return evaluateCondition(draft.world, action.condition).holds ? enter(draft, 0, 0) : proceed(draft, now);
     case 'choose': {
-      const roll = rand(draft.setup.seed, 'choose', now, drawsOfStep(draft).ordinal('choose')) % 100;
-      const option = optionFor(action.options, roll);
+      const option = drawsOfStep(draft).draw((ordinal) =>
+        optionFor(action.options, rand(draft.setup.seed, 'choose', now, ordinal('choose')) % 100),
+      );
       if (option < 0 || action.options[option]?.body.length === 0) return proceed(draft, now);
       return enter(draft, 0, option);
     }

@@ -42,7 +42,7 @@ export interface Director {
   readonly draws: {
     /** The latest choices that the first step of a millisecond has made. */
     readonly first: { readonly at: Tick; readonly ordinal: number; readonly names: readonly string[] } | null;
-    /** Whether engine 10 may have chosen otherwise, at any time so far. */
+    /** Whether engine 10 would have chosen otherwise, at any time so far. */
     readonly isCorrected: boolean;
   };
   /** The `agree` statement in progress, if any. */
