@@ -31,7 +31,7 @@ export function mayBeSame(cell: string, text: string): boolean {
   return read(cell).some((letters) => read(text).includes(letters));
 }
 
-/** Whether enough of a name is readable to tell a student by it. */
-export const hasThreeLetters = (name: string): boolean => asciiLetters(name).length >= 3;
+/** Whether any letter of a name is readable in a code page. Without one, only the id would speak for a row. */
+export const hasAsciiLetter = (name: string): boolean => asciiLetters(name) !== '';
 
 export const saveAsUtf8Text = (): string => t`Save the sheet as “CSV UTF-8”, so that all its letters can be read.`;
