@@ -379,4 +379,21 @@ reveal
   // Release 2.0.0 stored a time, but no engine.
   saveAttempt({ revision: textRevision(text), id: null, seed: 1, time: 1, tries: [{ stop: 1, choice: 1, moves: [] }] });
   expect([await choices(text), await choices(migrateLesson(text))]).toEqual([[1], []]);
+
+  importAttempts([{ revision: textRevision(text), id: null, seed: 1, tries: [{ stop: 1, choice: 2, moves: [] }] }]);
+  expect([await choices(text), await choices(migrateLesson(text))]).toEqual([[1], [2]]);
+});
+
+it.each([
+  [9, ENGINE_VERSION],
+  [ENGINE_VERSION, 9],
+])('in a lesson with one run, a try of engine %i here counts, and not a file’s of engine %i', async (here, loaded) => {
+  const { state, tries } = await page(LESSON_TEXT, 2);
+  const record = (engine: number, choice: number) => ({
+    ...attemptAt(state()),
+    tries: [{ stop: 2, choice, moves: [], engine }],
+  });
+  saveAttempt(record(here, 1));
+  importAttempts([record(loaded, 2)]);
+  expect(tries()).toMatchObject([{ choice: 1 }]);
 });

@@ -55,7 +55,8 @@ export function attemptAt(open: OpenLesson): Attempt {
   const records = readAttempts()
     .filter((attempt) => [revision, formerRevision(scenario)].includes(attempt.revision))
     .map((attempt) => ({ ...attempt, tries: listTriesWithEngines(attempt).filter(countsIn(scenario, attempt)) }));
-  return { ...(records.length > 0 ? records.reduceRight(joinAttempts) : empty), revision };
+  const joined = records.length > 0 ? records.reduceRight(joinAttempts) : empty;
+  return { ...joined, revision, tries: joined.tries.filter((first) => first === tryAt(joined, first.stop)) };
 }
 
 /** Caches `keepsFormerRun`, which parses the text several times and is needed at every stop. */

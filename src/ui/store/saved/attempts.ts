@@ -1,6 +1,6 @@
 // Stores the reader's first try at each question and goal of a test or a lecturer's lesson, so that a reload can't take it back.
 import * as v from 'valibot';
-import { LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE } from '../../../model/base/version.ts';
+import { LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../../../model/base/version.ts';
 import { readSaved, updateSaved } from './saved.ts';
 import { arrayOrEmpty, objectOrEmpty, type SavedFields } from './savedFormat.ts';
 import { STORAGE_KEYS } from './storage.ts';
@@ -48,14 +48,18 @@ export function saveAttempt(attempt: Attempt): void {
   updateSaved(STORAGE_KEYS.attempts, ({ items }) => ({ items: [...arrayOrEmpty(items).filter(isOther), attempt] }));
 }
 
+/** Names a try's task. Before engine 10, the same lesson may have had another run. */
+const taskOfTry = (first: FirstTry): string => `${first.stop} ${needsMigration(engineOfTry(first))}`;
+
 /** Joins two records of one attempt. Of two tries at one task, that of `kept` counts. */
 export function joinAttempts(kept: Attempt, other: Attempt): Attempt {
-  const added = other.tries.filter(({ stop }) => !kept.tries.some((first) => first.stop === stop));
+  const own = listTriesWithEngines(kept);
+  const added = listTriesWithEngines(other).filter((first) => !own.map(taskOfTry).includes(taskOfTry(first)));
   const time = added.length > 0 ? Math.max(kept.time ?? 0, other.time ?? 0) : 0;
   return {
     ...other,
     ...kept,
-    tries: [...kept.tries, ...added],
+    tries: [...own, ...added],
     ...(time > 0 && { time }),
     ...(other.isOwn && { isOwn: true }),
   };
