@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { builtInScenario } from '../content/builtInScenario.ts';
 import { LESSON, LESSON_TEXT, studentFile } from '../homework/homework.fixture.ts';
 import { encodeLink } from '../links/link.ts';
-import { studentLink } from '../links/studentLink.ts';
+import { lessonRevision, studentLink } from '../links/studentLink.ts';
 import { call, enterFolder, jsonIn } from './command.fixture.ts';
 
 const FILES = {
@@ -108,4 +109,16 @@ it.each([
   enterFolder(FILES);
   const called = await call('grade', words);
   expect([called.status, called.stdout + called.stderr]).toEqual([status, expect.stringMatching(text)]);
+});
+
+it('exits with 2 if one student of a class may have seen another run', async () => {
+  const lesson = LESSON_TEXT.replace(/^(?=question|stop)/m, 'await majority.term >= 0\n');
+  const named = { id: null, title: '', revision: lessonRevision(builtInScenario(lesson)), seed: 1 };
+  const file = studentFile('Ada', { lesson: named, answers: [{ stop: 2, choice: 1, moves: [] }] });
+  enterFolder({ 'lesson.raft': lesson, 'new.json': file, 'old.json': file.replace(/"engine": \d+/, '"engine": 9') });
+  expect((await call('grade', 'lesson.raft new.json')).status).toBe(0);
+  expect(await call('grade', 'lesson.raft new.json old.json')).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('[other run, same name] old.json'),
+  });
 });

@@ -24,3 +24,8 @@ it.each([
 it.each(['a,"b\nc,d', '"a";"b"'])('refuses the quotes of %j', (text) => {
   expect(readCsv(Buffer.from(text), ',')).toBeNull();
 });
+
+it('reads no two bytes of a code page as one letter', () => {
+  // Ã and € in Windows-1252, which are À in UTF-8. The é shows that the file isn't UTF-8.
+  expect(readCsv(Uint8Array.of(0xc3, 0x80, 0x2c, 0xe9), ',')?.rows).toEqual([['\ufffd\ufffd', '\ufffd']]);
+});

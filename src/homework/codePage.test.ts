@@ -94,11 +94,35 @@ it.each([
   ['第五周作业', 'gbk', '(501)', true],
   ['第五周作业', 'gbk', '第五周作业', false],
   ['Raft 作业', 'gbk', 'Raft', false],
+  ['Raft 作', 'gbk', 'Raft', false],
   ['Räft 作业', 'windows-1252', 'Räft', false],
 ] as const)('takes the column %s in %s for “%s”: %s', (title, encoding, name, isTaken) => {
   const sheet = readGradeSheet(SAVE[encoding](`Student,ID,${title} (501)\nJo,11,\n`))!;
   expect(columnNamed(sheet, name) !== null).toBe(isTaken);
   expect(adviseOnTitles(sheet)).toEqual(ADVICE);
+});
+
+it('advises on titles if one of several can’t be read', () => {
+  const book = 'Student,ID,Übung (1),Votes (2)\nJo,11,,\n';
+  const advice = (['windows-1252', 'utf-8'] as const).map((saved) =>
+    adviseOnTitles(readGradeSheet(SAVE[saved](book))!),
+  );
+  expect(advice).toEqual([ADVICE, false]);
+});
+
+it('doesn’t choose between two names of Canvas whose readable letters are the same', () => {
+  const book = 'Student,ID,Votes (1)\nPoints Possible,,10\n"Müller, Jo",11,\n"Möller, Jo",12,\n"Boe, Al",13,\n';
+  expect(fill(book, 'windows-1252', [{ file: 'mollerjo_11_9_a' }])).toEqual({ grades: ['', '', ''], notes: [ADVICE] });
+});
+
+it.each([
+  ['Jörg Müller', '', true],
+  ['J. Mueller', 'Jörg Müller', true],
+  ['Al Boe', 'Al Boe', false],
+])('advises UTF-8 if the id of “%s” (%s) may be refused for an unreadable name: %s', (folder, name, isAdvised) => {
+  const sheet = 'Identifier,Full name,Grade,Maximum grade\nP 11,Ann A,,10\nP 12,Jörg Müller,,10\nP 13,Al Boe,,10\n';
+  const { grades, notes } = fill(sheet, 'windows-1252', [{ ...moodleFile(folder, 11), name }]);
+  expect([grades.join(''), notes[0]?.includes('“CSV UTF-8”')]).toEqual(['', isAdvised]);
 });
 
 it('takes a title of question marks for words that the code page lacks', () => {

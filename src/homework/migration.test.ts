@@ -76,6 +76,14 @@ it('moves keep their meaning', async () => {
   expect([await scoreOf(LESSON, LESSON, 9, 2, moves), await scoreOf(LESSON, LESSON, 10, 1, moves)]).toEqual([2, 1]);
 });
 
+it.each([
+  [8, true],
+  [9, false],
+])('blames failed moves on engine %i: %s', async (version, isBlamed) => {
+  const { students } = await gradeOne(LESSON, LESSON, version, 2, ['@2500 crash n1']);
+  expect(students[0]?.remarks.join().includes('The moves are from another version')).toBe(isBlamed);
+});
+
 it('a lesson’s file with a line that is an error today still grades the old files', async () => {
   const lesson = `${LESSON}stop the leader\n`;
   expect(await scoreOf(lesson, lesson, 9, 2)).toBe(1);

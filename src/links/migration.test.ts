@@ -10,6 +10,7 @@ import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import { runTrial } from '../engine/trials/trial.ts';
 import { DEFAULT_SETUP, SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import { parse } from '../scenario/parse.ts';
+import { MAX_REWRITTEN_CHARS, sentLength } from '../scenario/sentLength.ts';
 import { withoutComments } from '../scenario/sourceText.ts';
 import { formerScript } from './formerScripts.fixture.ts';
 import { DEFAULT_LINK_VIEW, decodeLink, encodeLink } from './link.ts';
@@ -32,6 +33,7 @@ it.each([
   ['note crash all followers', null],
   ['let old = leader; cut $old <> rest; link all loss 5%; partition majority | rest', null],
   ['expect value x=1 on majority', null],
+  ['expect leader = n1', null],
 ])('migrates %s', (line, explicit) => {
   const start = 'raft 1\nnodes 3  clients 2\n';
   expect(migrateText(start + line)).toBe(start + (explicit ? `${explicit}  # was: ${line}` : line));
@@ -51,6 +53,20 @@ it.each([
   const start = `raft 1\n${lines.startsWith('vary') ? '' : 'nodes 3\n'}`;
   expect(migrateText(start + lines)).toBe(start + explicit);
   expect(parse(start + explicit).ok).toBe(true);
+});
+
+it('accepts a text of exactly the largest size', () => {
+  const text = 'raft 1\n'.padEnd(SCENARIO_LIMITS.text, '#');
+  const link = { engine: 10, preset: null, text, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
+  expect([parse(text).ok, decodeLink(encodeLink(link)).ok]).toEqual([true, true]);
+});
+
+it('refuses more than the migration can write, whatever its comments say', () => {
+  const text = (length: number) => `raft 1\n${'  # was: wait 1'.padStart(length - 7)}`;
+  expect([sentLength(text(MAX_REWRITTEN_CHARS)), sentLength(text(MAX_REWRITTEN_CHARS + 1))]).toEqual([
+    'raft 1\nwait 1'.length,
+    MAX_REWRITTEN_CHARS + 1,
+  ]);
 });
 
 it('applies the limit on size to the text as it was sent', () => {
@@ -79,6 +95,10 @@ it.each([
   ['let a = all; call $a get x', false],
   ['let a = c1, c2; let a = c2; call $a get x', false],
   ['partition majority | n1 | rest', false],
+  ['partition c1, majority | n1 | rest', false],
+  ['crash n1, any all', false],
+  ['let a = down, c2; call $a get x', false],
+  ['call any client get x', true],
   ['expect value x=1 on majority', true],
   ['let a = c1, c2; call $a get x', true],
   ['crash any follower; partition leader | followers; partition n1 | majority', true],
@@ -161,10 +181,11 @@ it.each([
   ['await answered leader', 'await now >= 0'],
   ['expect not answered n1, c2; if answered any follower { heal }', 'expect not answered c2; if now >= 0 { heal }'],
   ['await answered c1; await answered all; note answered n1', null],
+  ['await answered; crash n1', null],
 ])('opens a stored link with %s', (line, replaced) => {
   const start = 'raft 1\nclients 2\n';
   const link = { preset: null, text: start + line, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
   for (const engine of [1, 11]) expect(migrateLink({ ...link, engine }).text).toBe(link.text);
-  for (const engine of [9, 10]) expect(parse(migrateLink({ ...link, engine }).text).ok).toBe(true);
+  for (const engine of [2, 9, 10]) expect(parse(migrateLink({ ...link, engine }).text).ok).toBe(true);
   expect(migrateLink({ ...link, engine: 10 }).text).toBe(start + (replaced ? `${replaced}  # was: ${line}` : line));
 });

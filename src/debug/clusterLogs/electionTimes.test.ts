@@ -167,3 +167,30 @@ it('lists an election of two rounds that a follower’s log shows, without a tim
   const { elections } = report([follows(0), loses(3600, C, 9), follows(3602.5, B, 10)]);
   expect(elections).toMatchObject([{ term: 10, leader: B, time: null }]);
 });
+
+it('dates an election without a winner by its beginning', () => {
+  expect(report([timesOut(5, 7)]).elections).toMatchObject([{ leader: null, time: iso(5) }]);
+});
+
+it('names no winner for the terms that a member has missed', () => {
+  const { elections } = report([leads(0, 8), follows(60, B, 10)]);
+  expect(elections.at(-1)).toMatchObject({ firstTerm: 9, term: null, leader: null });
+});
+
+it.each<[string, string[]]>([
+  ['only names its leader', [follows(600)]],
+  ['finds its leader again', [loses(600, C), follows(600.5)]],
+])('a follower that %s much later adds nothing to that leader’s election', (_, lines) => {
+  const winner = [`${iso(0)} I | raft: ${C} became leader at term 8`];
+  expect(report(winner, lines).elections).toEqual(report(winner).elections);
+});
+
+it('takes two lines within a second for one win', () => {
+  expect(times([hLeads(0), hLeads(1)])).toEqual([0]);
+  expect(report([hLeads(0), hLeads(1)]).status.since?.text).toBe(iso(0));
+});
+
+it('ignores the requests of an election’s losers for five seconds', () => {
+  const count = (s: number) => report([follows(0), answers(s, 'rejected MsgVote from', B)]).status.refusedVotes.length;
+  expect([count(5), count(6)]).toEqual([0, 1]);
+});

@@ -52,6 +52,7 @@ describe('of five servers, with n2 as the leader and n4 down,', () => {
     ['pause any follower', 1, 'n1 n3 n5'],
     ['pause any 2 up', 2, 'n1 n2 n3 n5'],
     ['call any clerk get 1', 2, 'c1 c2 n2'],
+    ['cut n1 <> any 3 up', 4, 'n1 n2 n3 n5'],
   ])('“%s” names %i of %s at random', async (line, count, all) => {
     const drawn = (await deedsOf(`repeat 20 { ${line} }`)).map((deed) => deed.match(/\b[nc]\d/g));
     expect(new Set(drawn.map((ids) => new Set(ids).size))).toEqual(new Set([count]));

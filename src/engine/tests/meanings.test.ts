@@ -9,6 +9,7 @@ import { partitionSides } from '../../model/network/sides.ts';
 import { linkRule, serversOf, type World } from '../../model/world.ts';
 import { completionsAfter, parseCommand, parseCondition } from '../../scenario/parse.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
+import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { runTrial } from '../trials/trial.ts';
 import { runWatchedTrial } from '../trials/watchedTrial.ts';
 import { evaluateCondition } from '../world/conditions.ts';
@@ -258,6 +259,20 @@ describe('the new leader', () => {
     expect([ok, vacuousChecks[0]?.vacuity.code]).toEqual([true, code]);
   });
 
+  it.each([
+    ['await new leader', 'There is no old leader yet'],
+    ['await leader / timeout n3 / await new leader / timeout n4 / await new leader', 'elected before line 5'],
+  ])('warns after %s: “%s”', (lines, text) => {
+    const scenario = builtInScenario(`raft 1\n${lines.replaceAll(' / ', '\n')}\nend`);
+    expect(runWatchedTrial(scenario, { until: null }).vacuousChecks.map(vacuityText).join()).toContain(text);
+  });
+
+  it('is judged against each group’s first leader, although the groups elect at different times', () => {
+    const lines =
+      'pause group 101\nawait count of leader of 100 = 1\nresume group 101\nawait leader\nexpect not new leader\nend';
+    expect(runTrial(builtInScenario(`raft 1\nshards 6  groups 2  nodes 3\n${lines}`), { until: null }).ok).toBe(true);
+  });
+
   const HAND_BACK = 'crash leader / await new leader';
   it.each([
     ['restart leader / await new leader', 'nodes 3', true],
@@ -275,7 +290,14 @@ describe('the new leader', () => {
       '',
       true,
     ],
+    // The first leader still believes that it leads when the second one is hit.
+    ['disconnect leader / await new leader / disk leader 1 / expect not new leader', '', true],
     ['crash leader of 100 / expect new leader of 101', 'shards 6  groups 2  nodes 3', false],
+    [
+      'crash leader of 100, any follower of 100 / timeout any follower of 101 / wait 1s / expect not new leader',
+      'shards 6  groups 2  nodes 3',
+      true,
+    ],
     [
       'wait 100 / timeout any follower of 101 / await new leader / expect not new leader of 100',
       'shards 6  groups 2  nodes 3',
@@ -404,4 +426,23 @@ it('remarks on `restart majority` whenever it leaves a server down', () => {
     return down.length > 0;
   });
   expect(remarked).toContain(true);
+});
+
+/** Returns the servers that a remark names as missed, and those that are down, for each of several seeds. */
+const missedRepairs = (lines: string) =>
+  Array.from({ length: 8 }, (_, seed) => {
+    const { world, remarks } = runWatchedTrial(scenarioOf(lines, `seed ${seed}`), { until: null });
+    const down = serversOf(world).filter(({ health }) => health === 'down');
+    return { named: remarks.flatMap(({ remark }) => ('nodes' in remark ? remark.nodes : [])), down };
+  });
+
+it.each(['crash n1, n2 / pause n3 / restart n3', 'crash n1, n2, n3, n4 / restart minority'])(
+  'makes no remark on a repair that has met a fault: %s',
+  (lines) => expect(missedRepairs(lines).flatMap(({ named }) => named)).toEqual([]),
+);
+
+it('remarks on a majority beside another selector', () => {
+  const runs = missedRepairs('crash n1, n2, n3 / restart majority, c1');
+  for (const { named, down } of runs) expect(named).toEqual(down.map(({ id }) => id));
+  expect(runs.some(({ named }) => named.length > 0)).toBe(true);
 });

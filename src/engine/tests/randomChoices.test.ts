@@ -34,6 +34,11 @@ for (const [kind, [outcomes, line]] of Object.entries(DRAWS))
     },
   );
 
+it('a random wait is as long as the seed says', () => {
+  const ends = seeds(12).map((seed) => run('wait 5 / wait 0..1 / let at = now', seed).world.director.names.at);
+  expect(new Set(ends)).toEqual(new Set([5, 6]));
+});
+
 it('changes only the later of two draws that collide', () => {
   const draw = (lines: string) =>
     seeds(12).map((seed) => run(`nodes 3 / wait 5 / ${lines}`, seed).world.director.names);
@@ -77,6 +82,7 @@ it.each([
   ['cut leader <> any server', 2],
   ['cut any server > leader', 1],
   ['cut any 4 servers > any server', 4],
+  ['cut leader, any follower > any 3 servers', 6],
 ])('%s cuts %i directions with every seed', (line, count) => {
   for (const seed of seeds(12)) expect(cutLinkIds(run(`await leader / ${line}`, seed).world)).toHaveLength(count);
 });
