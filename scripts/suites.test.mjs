@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { byBreadth, bySuite, LONG, propertySuites } from './suites.ts';
 
@@ -23,18 +23,18 @@ it('puts each row of a table into one suite', () => {
 it.each([
   ['1', 30],
   ['0', 10],
-])('with FULL_BREADTH=%s, runs each of a property’s first %i cases in one suite', (setting, count) => {
+])('with FULL_BREADTH=%s, runs each of a property’s first %i cases in one suite', async (setting, count) => {
   vi.stubEnv('FULL_BREADTH', setting);
-  const casesOf = (runs) => {
+  const casesOf = async (runs) => {
     const cases = [];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (n) => void cases.push(n)),
       runs,
     );
     return cases;
   };
   const all = { seed: 5, numRuns: 30 };
-  const [quick, long] = propertySuites(all).map(([runs]) => casesOf(runs));
+  const [quick, long] = await Promise.all(propertySuites(all).map(([runs]) => casesOf(runs)));
   expect(quick).toHaveLength(3);
-  expect([...quick, ...long]).toEqual(casesOf(all).slice(0, count));
+  expect([...quick, ...long]).toEqual((await casesOf(all)).slice(0, count));
 });

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { byBreadth } from '../../scripts/suites.ts';
 import { packCode, SEGMENT_CLASS, unpackCode } from '../../src/ui/firstVisit/packedCode.ts';
 import { type CourseSite, coursePage, singleFile } from '../support/courseSite.ts';
@@ -101,7 +101,7 @@ const PIECES = [
 /** The segments are so short that their borders divide every kind of piece. */
 async function unpackRandomTexts({ driver }: Visitor): Promise<void> {
   const text = fc.string({ unit: fc.constantFrom(...PIECES, '\ud83d', '\ude00'), maxLength: 30, size: 'max' });
-  const cases = fc.sample(fc.tuple(text, fc.integer({ min: 1, max: 40 })), { seed: 1, numRuns: 300 });
+  const cases = await fc.sample(fc.tuple(text, fc.integer({ min: 1, max: 40 })), { seed: 1, numRuns: 300 });
   const files = cases.map(([code, segmentChars]) => Buffer.from(packCode(code, segmentChars).join('\n')).toString());
   await driver.open('about:blank');
   const parsed = await driver.evaluate(

@@ -20,8 +20,13 @@ export async function axeViolations({ page }: Playground, part = 'html'): Promis
       nodes.map(({ target, failureSummary }) => `${theme}: ${id} at ${target.join(' ')}: ${failureSummary}`),
     );
   };
-  // This is axe's only rule for WCAG 2.2 AA, and it's off by default.
-  const inDark = await find('dark', { rules: { 'target-size': { enabled: true } } });
+  const rules = {
+    // This is axe's only rule for WCAG 2.2 AA, and it's off by default.
+    'target-size': { enabled: true },
+    // A server's accessible name describes it in a sentence, and doesn't repeat all that is drawn on it.
+    'label-content-name-mismatch': { enabled: false },
+  };
+  const inDark = await find('dark', { rules });
   if (test.info().project.use.isMobile) return inDark;
   await page.emulateMedia({ colorScheme: 'light' });
   const inLight = await find('light', { runOnly: OF_COLOURS });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodingProblemText } from '../wording/problems/encoding.ts';
 import { createDecoder, decodeText } from './decodeText.ts';
@@ -65,7 +65,7 @@ describe('a file', () => {
   });
 });
 
-it('gives back any text, in any supported encoding and in pieces of any size', () => {
+it('gives back any text, in any supported encoding and in pieces of any size', async () => {
   const texts = fc.string({ unit: fc.constantFrom(...'a \né中😀\ufffd') });
   const forms = fc.constantFrom([utf8, ''], [utf8, '\ufeff'], [little, '\ufeff'], [big, '\ufeff']);
   const ends = fc.constantFrom('\n', '\r\n', '\r');
@@ -76,5 +76,5 @@ it('gives back any text, in any supported encoding and in pieces of any size', (
     for (let at = 0; at < file.length; at += size) read += decoder.push(file.subarray(at, at + size));
     expect([read + decoder.end(), decoder.problem()]).toEqual([text, null]);
   });
-  fc.assert(isKept, { seed: 1, numRuns: 300 });
+  await fc.assert(isKept, { seed: 1, numRuns: 300 });
 });

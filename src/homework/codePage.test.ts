@@ -1,5 +1,5 @@
 // A grade sheet in a code page gets the grades that it would get in UTF-8, or advice. It never gets another grade.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { adviseOnTitles, columnNamed, fillSheet } from './fillSheet.ts';
 import type { Grades } from './grade.ts';
@@ -150,7 +150,7 @@ const GROUPS = ['Red', 'Blue', 'Grün', 'Grön', '第一组', '第二组'];
 
 const asciiLetters = (name: string) => name.replace(/[^A-Za-z]/g, '').toLowerCase();
 
-it('gives each row the grade that it has in UTF-8, or none and advice', () => {
+it('gives each row the grade that it has in UTF-8, or none and advice', async () => {
   const student = fc.record({
     first: fc.constantFrom(...FIRST),
     last: fc.constantFrom(...LAST),
@@ -206,6 +206,6 @@ it('gives each row the grade that it has in UTF-8, or none and advice', () => {
       }
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
   expect(entered).toBeGreaterThan(200);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from './fillSheet.ts';
 import type { Grades } from './grade.ts';
@@ -107,7 +107,7 @@ it('says what it has scaled and replaced, and which files were edited', () => {
   expect(fill(canvas(), {}).summary).not.toContain('scaled');
 });
 
-it('changes a grade only on request, and a locked cell or a word never', () => {
+it('changes a grade only on request, and a locked cell or a word never', async () => {
   const cell = fc.constantFrom('', '-', '0', '1', '1.00', '2.5', '-1', 'EX');
   const property = fc.property(cell, fc.nat(3), fc.boolean(), fc.boolean(), (old, score, isLocked, mayReplace) => {
     const sheet = (grade: string) => `Identifier,Grade,Grade can be changed\nP 1,${grade},${isLocked ? 'No' : 'Yes'}`;
@@ -117,7 +117,7 @@ it('changes a grade only on request, and a locked cell or a word never', () => {
     const changes = !isLocked && old !== 'EX' && !isSame && (isEmpty || mayReplace);
     expect([text, isComplete]).toEqual([sheet(changes ? `${score}` : old), changes || (isSame && !isLocked)]);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 it('chooses a column only by its whole title', () => {
@@ -154,7 +154,7 @@ it.each(['Identifier,Status,Grade,Scale', 'ID,Status,Bewertung,Skala'])(
   },
 );
 
-it('gives no grade to a student without a file', () => {
+it('gives no grade to a student without a file', async () => {
   const names = ['Ada Roe', 'Bo Li', 'Cy Li', '李 四'];
   const groups = ['Team 1.11', 'Team 11.1', 'Team 111', 'A & B', 'A B', 'A_B', 'C++', 'C#', 'Bo Li'];
   const student = fc.record({ group: fc.constantFrom(...groups), hasFile: fc.boolean(), number: fc.nat(3) });
@@ -184,7 +184,7 @@ it('gives no grade to a student without a file', () => {
       );
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
   expect(entered).toBeGreaterThan(400);
 });
 

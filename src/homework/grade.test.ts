@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { startGradingEngine } from '../cli/grade/localEngine.ts';
@@ -144,10 +144,10 @@ it('changes no score or mark, and finds no id, if students rename their files', 
     '_20261001_1200_a',
   );
   const name = fc.tuple(fc.constantFrom('hw', 'ada', 'my_work'), ending).map((parts) => parts.join(''));
-  const property = fc.asyncProperty(
+  const property = fc.property(
     name,
     name,
-    async (...names) => void expect(await rowsWith(names)).toEqual(expected),
+    async (first, second) => void expect(await rowsWith([first, second])).toEqual(expected),
   );
   await fc.assert(property, { seed: 1, numRuns: 20, examples: [['lab_3_1_ada', 'lab_3_1_bob']] });
 });

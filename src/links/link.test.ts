@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { bySuite, propertySuites } from '../../scripts/suites.ts';
@@ -64,8 +64,8 @@ describe('a link', () => {
   });
 
   for (const [part, suite] of propertySuites({ seed: 42, numRuns: 60 }))
-    it('carries every scenario', suite, () => {
-      fc.assert(
+    it('carries every scenario', suite, async () => {
+      await fc.assert(
         fc.property(scenarioArbitrary, (scenario) => {
           const text = print(scenario);
           const { preset, text: carried } = opened(encodeLink({ ...full, ...linkSource(scenario, null) }));
@@ -76,8 +76,8 @@ describe('a link', () => {
     });
 
   for (const [part, suite] of propertySuites({ seed: 43, numRuns: 1_000 }))
-    it('carries any text, whichever way it is written', suite, () => {
-      fc.assert(
+    it('carries any text, whichever way it is written', suite, async () => {
+      await fc.assert(
         fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), (text) => {
           expect(opened(encodeLink({ ...bare, text })).text).toBe(text);
         }),
@@ -186,7 +186,7 @@ describe('opening a link', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 44, numRuns: 5_000 }))
-    it('never throws', suite, () => {
+    it('never throws', suite, async () => {
       const part = fc.constantFrom(
         'v=1',
         'v=2',
@@ -208,7 +208,7 @@ describe('opening a link', () => {
         fc.string({ unit: 'binary' }),
         fc.string({ unit: fc.constantFrom(...'ABCabc012-_') }).map((letters) => `v=1&s=${letters}`),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(fragment, (hash) => {
           const result = decodeLink(hash);
           if (result.ok) scenarioOfLink(result.link);

@@ -1,5 +1,5 @@
 // Text that sticks to the end of a link doesn't change what the link opens.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { drawn } from '../content/drawings.ts';
@@ -59,10 +59,10 @@ it.each(LINKS)('%s opens the same with text at its end, also as a browser encode
     expect(opened(link + suffix), suffix).toEqual(opened(link));
 });
 
-it('ignores any text after a character that is foreign to links', () => {
+it('ignores any text after a character that is foreign to links', async () => {
   const start = fc.constantFrom(...'，。你）?!)"');
   const rest = fc.oneof(fc.string(), fc.string({ unit: 'grapheme' }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...LINKS), start, rest, (link, start, rest) => {
       expect(opened(link + encodeURI(start + rest))).toEqual(opened(link));
     }),
@@ -111,11 +111,11 @@ it('opens a moment after a text, but takes none from within it, and keeps a link
   expect(opened('v=1&p=terms?at=9')).toBeNull();
 });
 
-it('leaves a query in a typed scenario to the scenario, on any of its lines', () => {
+it('leaves a query in a typed scenario to the scenario, on any of its lines', async () => {
   const query = fc.constantFrom('?at=5', '#at=1.2', '?stop=3', '?page=2;at=7.8', '?a=b,stop=1');
   const line = fc.tuple(fc.constantFrom('call c1 put url "/api$"', 'note See /api$', 'heal # /api$'), query);
   const lines = fc.array(fc.oneof(fc.constant(['await answered', '']), line), { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, fc.constantFrom('', ').', '%0Aheal?at=9.202'), (all, end) => {
       const text = ['raft 1', ...all.map(([words = '', added = '']) => words.replace('$', added))].join('\n');
       const decoded = opened(`v=1&t=${text.replaceAll(' ', '+').replaceAll('\n', '%0A')}${end}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addTexts } from '../../scripts/links/addTexts.ts';
 import { LESSONS } from '../content/lessons/lessons.ts';
@@ -152,7 +152,7 @@ describe('a link to a lesson’s stop', () => {
     expect(() => stopsAfter([[lesson('a', A, B, C)], answers])).toThrow(says);
   });
 
-  it('opens the same words or says that they’re gone, after any edits that only cut, add and move', () => {
+  it('opens the same words or says that they’re gone, after any edits that only cut, add and move', async () => {
     const words = [A, B, C, D, 'Five servers stop.', 'A majority says no.'];
     const edits = fc.array(fc.shuffledSubarray(words, { minLength: 1 }), { minLength: 1, maxLength: 4 });
     const property = fc.property(edits, (versions) => {
@@ -169,7 +169,7 @@ describe('a link to a lesson’s stop', () => {
         }
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 40 });
+    await fc.assert(property, { seed: 1, numRuns: 40 });
   });
 });
 

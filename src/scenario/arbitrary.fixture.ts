@@ -1,6 +1,6 @@
 // Generates random scenarios for property tests. They cover every form of the scenario language.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { JOB_LIMITS, JOB_NAMES, type JobInput, type JobSetup } from '../model/jobs/mapreduce.ts';
 import { messageId } from '../model/network/message.ts';
 import { CHECKED_INVARIANTS } from '../model/raft/invariants.ts';

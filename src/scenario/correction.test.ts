@@ -1,5 +1,5 @@
 // What people type: times with units, and mistakes that one edit corrects.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { correctionOf } from './correction.ts';
 import { parseErrorsOf } from './errors.fixture.ts';
@@ -33,12 +33,12 @@ it.each([
   'about leader; +T stop Look.',
   'goal Go. { reach leader; solve +T heal }',
   'by hand; @T heal; @T expect leader',
-])('takes a unit in %s', (script) => {
+])('takes a unit in %s', async (script) => {
   const isSame = fc.property(fc.integer({ min: 1, max: 9999 }), (ms) => {
     for (const time of [`${ms}ms`, `${ms} ms`, `${ms / 1000}s`, `${ms / 1000} seconds`])
       expect(printed(script.replaceAll('T', time))).toBe(printed(script.replaceAll('T', String(ms))));
   });
-  fc.assert(isSame, { numRuns: 5 });
+  await fc.assert(isSame, { numRuns: 5 });
 });
 
 it('takes units in a range', () => {

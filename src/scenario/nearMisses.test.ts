@@ -1,5 +1,5 @@
 // What people write in place of the language's own phrases, and the advice that they get.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { type Advice, adviceOn } from '../wording/scenario/advice.ts';
@@ -149,7 +149,7 @@ it.each([
   expect(adviceFor(textOf(forms.join(' / ')))).toEqual([]);
 });
 
-it('takes a majority of the servers that the run has, however the setup gives them', () => {
+it('takes a majority of the servers that the run has, however the setup gives them', async () => {
   const ways = [
     (size: number) => `nodes ${size}`,
     (size: number) => `logs ${Array(size).fill(1).join('|')}`,
@@ -160,10 +160,10 @@ it('takes a majority of the servers that the run has, however the setup gives th
     const label = adviceFor(textOf(`${way(size)} / await committed x=1 on majority`))[0]?.correction?.label;
     expect([1, 2]).toContain(2 * Number(label?.split(' ').at(-1)) - size);
   });
-  fc.assert(isMajority, { seed: 1, numRuns: 30 });
+  await fc.assert(isMajority, { seed: 1, numRuns: 30 });
 });
 
-it('gives only advice that parses', LONG, () => {
+it('gives only advice that parses', LONG, async () => {
   const lines = [
     ...CASES.flat().filter((line) => !/ \/ |[{}]/.test(line)),
     ...(scenarioReference()[0]?.lines ?? []).filter((line) => !line.includes('\n')),
@@ -188,6 +188,6 @@ it('gives only advice that parses', LONG, () => {
       checked += advised.length;
     }
   });
-  fc.assert(parses, { seed: 1, numRuns: 1500 });
+  await fc.assert(parses, { seed: 1, numRuns: 1500 });
   expect(checked).toBeGreaterThan(200);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../scripts/suites.ts';
 import { serverProcesses } from '../model/scenario/processes.ts';
@@ -355,13 +355,13 @@ describe('errors of the parser', () => {
   });
 
   for (const [part, suite] of propertySuites({ seed: 57, numRuns: 1_500 }))
-    it('are all that a bad text can cause: the parser never throws', suite, () => {
+    it('are all that a bad text can cause: the parser never throws', suite, async () => {
       const piece = fc.constantFrom(
         ...'raft 1,nodes,5,bug,on,off,crash,n1,n9,any,2,leader,follower,await,expect,no,committed,x,=,>,<>,repeat,{,},;,|,",\\,#,@9,+5,@9.1,by,hand,note,10%,1..3,link,all,workload,nemesis,keys,n1.role,.,\n,\n,\n,violation,within,constructor,__proto__,!'.split(
           ',',
         ),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.oneof(
             fc.array(piece, { maxLength: 40 }).map((p) => `raft 1\n${p.join(' ')}`),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../scripts/suites.ts';
 import type { Scenario, Statement } from '../model/scenario/scenario.ts';
@@ -35,8 +35,8 @@ describe('the printer', () => {
     it(
       'writes every scenario so that it is read back unchanged, but for line numbers, and written in the same way',
       suite,
-      () => {
-        fc.assert(
+      async () => {
+        await fc.assert(
           fc.property(scenarioArbitrary, (scenario) => {
             const text = print(scenario);
             const read = parsed(text);
@@ -49,9 +49,9 @@ describe('the printer', () => {
     );
 
   for (const [part, suite] of propertySuites({ ...runs, numRuns: 1_000 }))
-    it('writes every command so that the palette reads it back', suite, () => {
+    it('writes every command so that the palette reads it back', suite, async () => {
       const given = setupArbitrary.chain((setup) => fc.tuple(fc.constant(setup), commandArbitrary(setup)));
-      fc.assert(
+      await fc.assert(
         fc.property(given, ([setup, command]) => {
           expect(parseCommand(printCommand(command), setup)).toStrictEqual({ ok: true, command });
         }),
@@ -60,9 +60,9 @@ describe('the printer', () => {
     });
 
   for (const [part, suite] of propertySuites({ ...runs, numRuns: 1_000 }))
-    it('writes every condition so that a breakpoint reads it back', suite, () => {
+    it('writes every condition so that a breakpoint reads it back', suite, async () => {
       const given = setupArbitrary.chain((setup) => fc.tuple(fc.constant(setup), conditionArbitrary(setup)));
-      fc.assert(
+      await fc.assert(
         fc.property(given, ([setup, condition]) => {
           expect(parseCondition(printCondition(condition), setup)).toStrictEqual({ ok: true, condition });
         }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../scripts/suites.ts';
 import { drawingProblem } from '../model/drawing/drawing.ts';
@@ -112,7 +112,7 @@ describe('The reader of drawings', () => {
   ])('says where and why it refuses case %#', (text, message) => expect(read(text)).toMatch(message));
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 250 }))
-    it('reads what the printer wrote', suite, () => {
+    it('reads what the printer wrote', suite, async () => {
       const server = fc.record({
         name: fc.constantFrom(null, null, 'S1', '(a)', 'leader', 'Server 2', '3', '节点'),
         log: fc.option(fc.array(fc.integer({ min: 1, max: 3 }), { maxLength: 3 })),
@@ -131,7 +131,7 @@ describe('The reader of drawings', () => {
         const read = readDrawing(printDrawingRows(drawing));
         expect(read.ok ? [read.drawing] : read.readings.map((one) => one.drawing)).toContainEqual(drawing);
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     });
 
   it.each([
@@ -186,7 +186,7 @@ describe('The reader of drawings', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 2000 }))
-    it('returns a drawing within the limits, or an error, for any text', suite, () => {
+    it('returns a drawing within the limits, or an error, for any text', suite, async () => {
       const pieces = fc.constantFrom(...'1 2 10 | - ? : ; , [ ] ( ) S1 term down index --- \n'.split(' '), ' ');
       const property = fc.property(fc.array(pieces, { maxLength: 16 }), (parts) => {
         const result = readDrawing(parts.join(''));
@@ -194,6 +194,6 @@ describe('The reader of drawings', () => {
         expect(drawingProblem(result.drawing)).toBeNull();
         expect(readSavedDrawing(printDrawing(result.drawing))).toMatchObject({ ok: true, drawing: result.drawing });
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../scripts/suites.ts';
 import { PRESETS } from '../content/presets/presets.ts';
@@ -53,8 +53,8 @@ const written = fc.tuple(withoutCode, habits).map(([scenario, how]) => laidOut(p
 
 describe('a text without its comments', () => {
   for (const [part, suite] of propertySuites({ seed: 12, numRuns: 60 }))
-    it('is the same scenario, on the same lines', suite, () => {
-      fc.assert(
+    it('is the same scenario, on the same lines', suite, async () => {
+      await fc.assert(
         fc.property(written, (text) => {
           const plain = withoutComments(text);
           expect(comments(plain)).toEqual([]);
@@ -81,8 +81,8 @@ describe('a text without its comments', () => {
 
 describe('the text of a scenario', () => {
   for (const [part, suite] of propertySuites({ seed: 10, numRuns: 60 }))
-    it('is what its writer wrote, from the text to a link and back', suite, () => {
-      fc.assert(
+    it('is what its writer wrote, from the text to a link and back', suite, async () => {
+      await fc.assert(
         fc.property(withoutCode, habits, (scenario, how) => {
           const text = laidOut(print(scenario), how);
           const read = parsed(text);
@@ -98,8 +98,8 @@ describe('the text of a scenario', () => {
     });
 
   for (const [part, suite] of propertySuites({ seed: 11, numRuns: 60 }))
-    it('says another setup and other hands where it said the old ones, and keeps every comment', suite, () => {
-      fc.assert(
+    it('says another setup and other hands where it said the old ones, and keeps every comment', suite, async () => {
+      await fc.assert(
         fc.property(written, setupArbitrary, (text, other) => {
           const before = parsed(text);
           const { servers, spares, shards, groups, controllers, clerks, job, handover } = before.setup;
@@ -128,8 +128,8 @@ describe('the text of a scenario', () => {
     });
 
   for (const [part, suite] of propertySuites({ seed: 12, numRuns: 60 }))
-    it('without its script can say any other setup', suite, () => {
-      fc.assert(
+    it('without its script can say any other setup', suite, async () => {
+      await fc.assert(
         fc.property(written, scenarioArbitrary, (text, { setup, userCommands }) => {
           const again = { ...parsed(text), setup, userCommands, script: [] };
           // A hand may name what only the script has kept.

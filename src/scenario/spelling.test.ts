@@ -1,6 +1,6 @@
 // Scenarios as people type and paste them: each gives the same scenario as the clean text, or a message at the right place.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../scripts/suites.ts';
 import { decodeText } from '../files/decodeText.ts';
@@ -127,7 +127,7 @@ describe('other spellings of options and commands', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
-    it('let any command be the first line of the script', suite, () => {
+    it('let any command be the first line of the script', suite, async () => {
       const asFirstLine = fc.property(commandArbitrary(DEFAULT_SETUP), (command) => {
         const line = printCommand(command);
         fc.pre(parse(`raft 1\nheal\n${line}`).ok);
@@ -135,7 +135,7 @@ describe('other spellings of options and commands', () => {
           meaning(`raft 1\nheal\n${line}`).script[1]?.action,
         );
       });
-      fc.assert(asFirstLine, runs);
+      await fc.assert(asFirstLine, runs);
     });
 });
 
@@ -230,7 +230,7 @@ describe('an error', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 7, numRuns: 500 }))
-    it('is all that a mangled file can cause, and it is safe to print', suite, () => {
+    it('is all that a mangled file can cause, and it is safe to print', suite, async () => {
       const piece = fc.constantFrom(...'“”„"\\；｛｝＃＝…\r\n\t\u200b\u202e\x1b\0{}A１', '\n```\n', '\n> ', '');
       const edit = fc.tuple(fc.nat(CLEAN.length), fc.nat(9), piece);
       const damage = fc.array(fc.tuple(fc.nat(CLEAN.length), fc.nat(255)), { maxLength: 1 });
@@ -248,6 +248,6 @@ describe('an error', () => {
           expect(printable(message)).toBe(message);
         }
       });
-      fc.assert(mangled, runs);
+      await fc.assert(mangled, runs);
     });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { correctionOf } from './correction.ts';
 import { parse } from './parse.ts';
@@ -27,12 +27,12 @@ it('guesses nothing that would be refused too', () => {
   expect(adviceFor('stale read')).toMatchObject({ correction: null, error: { meant: [] } });
 });
 
-it('corrects a refused breakpoint as the script corrects that condition', () => {
+it('corrects a refused breakpoint as the script corrects that condition', async () => {
   const subject = fc.constantFrom('n2', 'node 3', 'server4', 'B', 'leader', 'c1', 'color', 'no');
   const rest = fc.constantFrom('down', 'not follower', 'pending', 'answered', 'has color = red', '= red committed');
   let compared = 0;
-  const isSame = fc.property(subject, rest, (...words) => {
-    const typed = words.join(' ');
+  const isSame = fc.property(subject, rest, (who, what) => {
+    const typed = `${who} ${what}`;
     const text = `${TEXT}expect ${typed}`;
     const [advice, result] = [adviceFor(typed), parse(text)];
     if (advice?.correction) expect(parseTrigger(advice.correction, scenario).ok).toBe(true);
@@ -43,6 +43,6 @@ it('corrects a refused breakpoint as the script corrects that condition', () => 
     const meaning = (one: string) => ({ ...parseTrigger(one, scenario), text: '' });
     expect(meaning(advice.correction ?? ''), typed).toEqual(meaning(label.replace('expect ', '')));
   });
-  fc.assert(isSame, { seed: 1, numRuns: 50 });
+  await fc.assert(isSame, { seed: 1, numRuns: 50 });
   expect(compared).toBeGreaterThan(10);
 });

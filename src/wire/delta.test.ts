@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyDelta, diff } from './delta.ts';
 
@@ -55,8 +55,8 @@ const related = fc
   });
 
 describe('the delta of two values', () => {
-  it('turns any value into any other', () => {
-    fc.assert(
+  it('turns any value into any other', async () => {
+    await fc.assert(
       fc.property(plain, plain, (a, b) => {
         expect(applyDelta(a, sent(a, b))).toEqual(slowTwin(b));
       }),
@@ -64,8 +64,8 @@ describe('the delta of two values', () => {
     );
   });
 
-  it('turns a value into its successor, over many frames', () => {
-    fc.assert(
+  it('turns a value into its successor, over many frames', async () => {
+    await fc.assert(
       fc.property(related, ([a, b]) => {
         expect(applyDelta(a, sent(a, b))).toEqual(slowTwin(b));
         expect(applyDelta(b, sent(b, a))).toEqual(slowTwin(a));
@@ -74,8 +74,8 @@ describe('the delta of two values', () => {
     );
   });
 
-  it('is nothing for equal values, be they the same object or not', () => {
-    fc.assert(
+  it('is nothing for equal values, be they the same object or not', async () => {
+    await fc.assert(
       fc.property(plain, (a) => {
         expect(diff(a, a)).toEqual({ kind: 'same' });
         const twin = structuredClone(a);

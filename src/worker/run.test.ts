@@ -1,5 +1,5 @@
 // The page's view of the engine: whatever is asked, the frames add up to the run.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
@@ -69,7 +69,7 @@ const toTick = (tick: number): RunRequest => ({ type: 'seek', cursor: { tick }, 
 const toStep = (step: number): RunRequest => ({ type: 'seek', cursor: { step }, budgetMs: 1_000 });
 
 describe('frames', () => {
-  it('show the page the very world that the engine has', LONG, () => {
+  it('show the page the very world that the engine has', LONG, async () => {
     const requests: fc.Arbitrary<RunRequest> = fc.oneof(
       fc.nat(1_500).map(toTick),
       fc.nat(2_000).map(toStep),
@@ -92,7 +92,7 @@ describe('frames', () => {
       ),
       fc.nat(3).map((branch): RunRequest => ({ type: 'switch', branch, cursor: { tick: 900 } })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(requests, { maxLength: 15 }), (todo) => {
         const page = openPage();
         page.ask(load);

@@ -1,5 +1,5 @@
 // No leader is drawn while all members may have been dead. Times are in seconds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyzeLogLines, sampleLogLines } from './logs.fixture.ts';
 import { axisSpans } from './views/axisSpans.ts';
@@ -35,7 +35,7 @@ const timesOfTerm2 = (...files: string[][]) =>
     .filter(({ term }) => term === 2)
     .map(({ from, to }) => [from, to].map(({ ms }) => (ms - ZERO_MS) / 1000));
 
-it('ends a leader’s period at the last line before a power cut, however the logs are saved', () => {
+it('ends a leader’s period at the last line before a power cut, however the logs are saved', async () => {
   const member = fc.tuple(fc.integer({ min: 1, max: 17_000 }), fc.integer({ min: 18_000, max: 18_050 }), fc.nat(300));
   const property = fc.property(fc.tuple(member, member, member), (times) => {
     const logs = [A, B, C].map((id, i) => restarted(id, ...times[i]!));
@@ -45,7 +45,7 @@ it('ends a leader’s period at the last line before a power cut, however the lo
       expect(timesOfTerm2(...files)).toEqual([[0, Math.max(...times.map(([last]) => last))]]);
     expect(periods(logs)[1]?.leadership).toBe('unknown');
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 it('changes nothing if one member runs through, but a log that just ends doesn’t show that', () => {
@@ -76,7 +76,7 @@ it('knows that a quiet leader has run if a follower finds it again in the same t
   expect(timesOfTerm2(setUpAnew.slice(0, 2), wiped)[0]).toEqual([0, 10]);
 });
 
-it('keeps a quiet leader through any restarts of followers that find it again', () => {
+it('keeps a quiet leader through any restarts of followers that find it again', async () => {
   const restarts = fc.uniqueArray(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 3 });
   const follower = (id: string, minutes: number[]) => [
     elected(0, id, 2),
@@ -89,7 +89,7 @@ it('keeps a quiet leader through any restarts of followers that find it again', 
     for (const files of [logs, logs.toReversed(), logs.map((log) => log.toReversed())])
       expect(timesOfTerm2(...files)).toEqual([[0, Math.max(...b, ...c) * 60 + 1]]);
   });
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
 });
 
 it('doesn’t take another program’s line for a member’s', () => {

@@ -1,5 +1,5 @@
 // An election gets a time, and a leader a "since", only from lines that show when it happened. Times are in seconds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { explainingQuestion } from './clusterQuestion.ts';
@@ -140,7 +140,7 @@ describe.each(Object.keys(ACTUAL_ELECTIONS))('cut and filtered logs of %s', (nam
   const search = fc.subarray(words, { maxLength: 3 }).map((chosen) => new RegExp(chosen.join('|')));
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
-    it('date only real elections, and keep every win', suite, () => {
+    it('date only real elections, and keep every win', suite, async () => {
       expect(realWins).toHaveLength(ACTUAL_ELECTIONS[name]!.length);
       const property = fc.property(fc.subarray([0, 1, 2], { minLength: 1 }), cuts, search, (members, ends, pattern) => {
         const excerpts = members.map((i) => {
@@ -159,7 +159,7 @@ describe.each(Object.keys(ACTUAL_ELECTIONS))('cut and filtered logs of %s', (nam
         const listed = dated.filter(({ leader }) => leader).map(({ time }) => msIn(time!));
         for (const ms of timesWith(WIN, excerpts)) expect(distance(ms, listed), `win at ${ms}`).toBeLessThan(50);
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     });
 });
 

@@ -1,5 +1,5 @@
 // A prefix on every line changes no report's members, also on the lines that have no date.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ACTUAL_ELECTIONS, analyzeLogLines, sampleLogLines } from './logs.fixture.ts';
 
@@ -38,7 +38,7 @@ it('the rest of an error belongs to the member of its first line', () => {
   expect(membersOf(withPrefix([log], PREFIXES.stern!))).toEqual([[address(0)]]);
 });
 
-it('lines without a date add no member, wherever they stand, in files of one member or of all', () => {
+it('lines without a date add no member, wherever they stand, in files of one member or of all', async () => {
   const undated = fc.array(fc.constantFrom(...UNDATED), { maxLength: 2 });
   const logs = fc.array(fc.tuple(undated, undated), { minLength: 1, maxLength: 3 });
   const property = fc.property(logs, fc.constantFrom(...Object.values(PREFIXES)), (around, prefix) => {
@@ -46,7 +46,7 @@ it('lines without a date add no member, wherever they stand, in files of one mem
     const prefixed = withPrefix(plain, prefix);
     expect([membersOf(prefixed), membersOf([prefixed.flat()])]).toEqual([membersOf(plain), membersOf(plain)]);
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 it.each(Object.keys(ACTUAL_ELECTIONS))('the sample %s has the same members behind stern’s prefix', (sample) => {

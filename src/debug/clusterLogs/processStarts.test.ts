@@ -1,5 +1,5 @@
 // A member's role ends when its next process begins. Times are in seconds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyzeLogLines, sampleLogLines } from './logs.fixture.ts';
 import { axisSpans } from './views/axisSpans.ts';
@@ -37,7 +37,7 @@ function expectNoLeader(files: string[][]) {
   return cluster.status;
 }
 
-it('gives no member a role after a power cut and failed starts, however the logs are saved', () => {
+it('gives no member a role after a power cut and failed starts, however the logs are saved', async () => {
   const member = fc.record({
     last: fc.integer({ min: 1, max: 17_000 }),
     start: fc.integer({ min: 18_000, max: 18_020 }),
@@ -52,7 +52,7 @@ it('gives no member a role after a power cut and failed starts, however the logs
     for (const files of [...savedForms(logs), ...logs.map((log) => [log])])
       expect(expectNoLeader(files).members.filter(({ role }) => role !== 'unknown')).toEqual([]);
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 it('still names the damaged data', () => {

@@ -1,5 +1,5 @@
 // The everyday forms of a file give the result of the clean one, and no change to a file makes an importer crash.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { judgeRecordingFile } from '../findings/judgeRecordingFile.ts';
@@ -137,12 +137,12 @@ describe('a mangled file gives a verdict or a message', () => {
   }
 
   for (const [runs, suite] of propertySuites({ seed: 31, numRuns: 200 }))
-    it.each(Object.entries(files))('%s', suite, (_, file) => {
+    it.each(Object.entries(files))('%s', suite, async (_, file) => {
       const property = fc.property(edits, (changes) => {
         const text = changes.reduce(mangled, file);
         expect(fileErrorText(text) ?? 'x has a verdict').toMatch(/^x\b/);
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     });
 });
 

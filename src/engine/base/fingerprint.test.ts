@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
 import type { World } from '../../model/world.ts';
@@ -6,8 +6,8 @@ import { fingerprint } from './fingerprint.ts';
 import { worldFingerprint } from './worldFingerprint.fixture.ts';
 
 describe('a fingerprint', () => {
-  it('is the same for equal data, whatever the order of keys and whether it was seen before', () => {
-    fc.assert(
+  it('is the same for equal data, whatever the order of keys and whether it was seen before', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const again = JSON.parse(JSON.stringify(value)) as unknown;
         const print = fingerprint(value);

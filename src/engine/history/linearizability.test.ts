@@ -1,5 +1,5 @@
 // Linearizability, judged against a slow twin that tries every order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../../scripts/suites.ts';
 import type { KvOp } from '../../model/kv/kv.ts';
@@ -129,12 +129,12 @@ describe('answers that say less, as in recordings', () => {
       : o;
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 1500 }))
-    it('are judged as by trying every order', suite, () => {
+    it('are judged as by trying every order', suite, async () => {
       const agrees = (drawn: StoreOperation[]) => {
         const operations = drawn.map(blind);
         return (decideLinearizability(operations).verdict === 'linearizable') === bruteForce(operations);
       };
-      fc.assert(fc.property(smallHistory, agrees), runs);
+      await fc.assert(fc.property(smallHistory, agrees), runs);
     });
 
   it('leave a long history linearizable', () => {
@@ -221,9 +221,9 @@ describe('linearizability', () => {
     expect(decideLinearizability([])).toEqual({ verdict: 'linearizable', orders: [] });
   });
 
-  it('is what trying every order finds', LONG, () => {
+  it('is what trying every order finds', LONG, async () => {
     let illegal = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(smallHistory, (operations) => {
         const verdict = decideLinearizability(operations);
         const holds = bruteForce(operations);
@@ -236,8 +236,8 @@ describe('linearizability', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 5, numRuns: 1000 }))
-    it('gives an order that keeps to real time and to the answers', suite, () => {
-      fc.assert(
+    it('gives an order that keeps to real time and to the answers', suite, async () => {
+      await fc.assert(
         fc.property(smallHistory, (operations) => {
           const verdict = decideLinearizability(operations);
           if (verdict.verdict !== 'linearizable') return;
@@ -259,8 +259,8 @@ describe('linearizability', () => {
     });
 
   for (const [runs, suite] of propertySuites({ seed: 6, numRuns: 1000 }))
-    it('shows a piece that is illegal by itself, whatever the key held before', suite, () => {
-      fc.assert(
+    it('shows a piece that is illegal by itself, whatever the key held before', suite, async () => {
+      await fc.assert(
         fc.property(smallHistory, (operations) => {
           const verdict = decideLinearizability(operations);
           if (verdict.verdict !== 'illegal') return;

@@ -1,5 +1,5 @@
 // The traits of each operation are what the store does with it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KV_OP_TYPES, type KvOp } from '../../model/kv/kv.ts';
 import { KV_OP_TRAITS } from '../../model/kv/opTraits.ts';
@@ -13,8 +13,9 @@ function storeWith({ value, version }: { value: string | null; version: number }
   return { ...EMPTY_KV, data: value === null ? {} : { x: value }, versions: { x: version } };
 }
 
-it.each(KV_OP_TYPES)('%s behaves as its traits say', (type) => {
-  const samples = fc.sample(fc.tuple(request, store), { seed: 1, numRuns: 300 }).map(([fields, before]) => {
+it.each(KV_OP_TYPES)('%s behaves as its traits say', async (type) => {
+  const cases = await fc.sample(fc.tuple(request, store), { seed: 1, numRuns: 300 });
+  const samples = cases.map(([fields, before]) => {
     const op: KvOp = { type, key: 'x', clientId: 'c1', requestId: 1, ...fields };
     const { state, result } = applyKv(storeWith(before), op);
     const withOtherValue = applyKv(storeWith(before), { ...op, value: '7' }).state;

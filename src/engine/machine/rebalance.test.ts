@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { GroupId } from '../../model/base/ids.ts';
 import { NO_OWNER } from '../../model/kv/shard.ts';
@@ -45,12 +45,12 @@ describe('rebalancing', () => {
     },
   );
 
-  it('is even with any number of shards and groups', () => {
-    fc.assert(fc.property(cases, ({ owners, groups }) => isEven(rebalance(owners, groups), groups)));
+  it('is even with any number of shards and groups', async () => {
+    await fc.assert(fc.property(cases, ({ owners, groups }) => isEven(rebalance(owners, groups), groups)));
   });
 
-  it('leaves a shard where it is unless its group has too many, or has gone', () => {
-    fc.assert(
+  it('leaves a shard where it is unless its group has too many, or has gone', async () => {
+    await fc.assert(
       fc.property(cases, ({ owners, groups }) => {
         const next = rebalance(owners, groups);
         const least = Math.floor(owners.length / groups.length);
@@ -63,7 +63,7 @@ describe('rebalancing', () => {
     );
   });
 
-  it('comes to the same whatever order the groups are named in', () => {
+  it('comes to the same whatever order the groups are named in', async () => {
     const shuffled = cases.chain(({ owners, groups }) =>
       fc.record({
         owners: fc.constant(owners),
@@ -71,15 +71,15 @@ describe('rebalancing', () => {
         other: fc.shuffledSubarray(groups, { minLength: groups.length }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ({ owners, groups, other }) => {
         expect(rebalance(owners, other)).toEqual(rebalance(owners, groups));
       }),
     );
   });
 
-  it('has nothing to do the second time', () => {
-    fc.assert(
+  it('has nothing to do the second time', async () => {
+    await fc.assert(
       fc.property(cases, ({ owners, groups }) => {
         const next = rebalance(owners, groups);
         expect(rebalance(next, groups)).toEqual(next);

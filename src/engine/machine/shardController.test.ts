@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { OpResult } from '../../model/kv/kvState.ts';
 import {
@@ -210,8 +210,8 @@ const changes: fc.Arbitrary<ConfigChange> = fc.oneof(
 );
 
 describe('any history of changes', () => {
-  it('only grows, by whole configurations that are each right, and is the same on every replica', () => {
-    fc.assert(
+  it('only grows, by whole configurations that are each right, and is the same on every replica', async () => {
+    await fc.assert(
       fc.property(fc.array(changes, { maxLength: 20 }), (list) => {
         let state = frozen(emptyController(10));
         let replica = emptyController(10);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type KvOp, kvBytes } from '../../model/kv/kv.ts';
 import type { KvState } from '../../model/kv/kvState.ts';
@@ -267,8 +267,8 @@ const anyOp: fc.Arbitrary<(num: number) => ShardOp | string> = fc.oneof(
 );
 
 describe('any log of a group', () => {
-  it('leaves it with the shards of its configuration, and none besides but those that are leaving', () => {
-    fc.assert(
+  it('leaves it with the shards of its configuration, and none besides but those that are leaving', async () => {
+    await fc.assert(
       fc.property(fc.array(anyOp, { maxLength: 40 }), (ops) => {
         let state = emptyShardGroup(1, SHARDS);
         for (const opFor of ops) {

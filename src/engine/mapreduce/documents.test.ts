@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatRecord, parseRecords } from '../../model/jobs/jobRecords.ts';
 import { type Document, formatDocuments, mergeDocumentParts, parseDocuments, splitEvenly } from './documents.ts';
@@ -29,8 +29,8 @@ describe('a text', () => {
     ]);
   });
 
-  it('has the documents that it was made of', () => {
-    fc.assert(
+  it('has the documents that it was made of', async () => {
+    await fc.assert(
       fc.property(documents, (given) => {
         expect(parseDocuments(formatDocuments(given), '')).toEqual(given);
       }),
@@ -39,8 +39,8 @@ describe('a text', () => {
 });
 
 describe('portions', () => {
-  it('are as many as wished for or fewer, of whole lines, and together what was shared out', () => {
-    fc.assert(
+  it('are as many as wished for or fewer, of whole lines, and together what was shared out', async () => {
+    await fc.assert(
       fc.property(documents, fc.integer({ min: 1, max: 30 }), (given, count) => {
         const shared = splitEvenly(given, count);
         expect(shared.length).toBeGreaterThan(0);
@@ -66,10 +66,10 @@ describe('portions', () => {
 });
 
 describe('a key and its value on a line', () => {
-  it('are read back, whatever is in them', () => {
+  it('are read back, whatever is in them', async () => {
     const any = fc.string({ unit: fc.constantFrom('a', '\t', '\n', '\\', 't', 'n', ' ', 'é'), maxLength: 10 });
     const records = fc.array(fc.record({ key: any, value: any }, { noNullPrototype: true }), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(records, (given) => {
         expect(parseRecords(given.map(({ key, value }) => formatRecord(key, value)).join(''))).toEqual(given);
       }),
@@ -87,8 +87,8 @@ describe('the reduce of a key', () => {
     for (const count of counts) expect(count).toBeGreaterThan(500);
   });
 
-  it('by ranges follows the order of the keys', () => {
-    fc.assert(
+  it('by ranges follows the order of the keys', async () => {
+    await fc.assert(
       fc.property(fc.array(word), fc.integer({ min: 2, max: 9 }), (keys, reduces) => {
         const ranges = sampleKeyRanges(keys, reduces);
         const places = keys.toSorted().map((key) => reduceTaskFor(key, reduces, ranges));

@@ -1,6 +1,6 @@
 // The jobs, compared with what others make of the same text: a plain loop, and the tools of a shell.
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { loadJobBook } from '../../content/books/books.ts';
@@ -152,9 +152,9 @@ describe('a difference from the sequential output', () => {
     });
   });
 
-  it('is true of both outputs, whatever their lines', () => {
+  it('is true of both outputs, whatever their lines', async () => {
     const lines = fc.array(fc.constantFrom('a\t1\n', 'a\t2\n', 'b\t1\n', 'b\n', '\n'), { maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, lines, (expected, found) => {
         const mismatch = findOutputMismatch(expected.toSorted(), found);
         expect(mismatch === null).toBe(expected.toSorted().join() === found.toSorted().join());

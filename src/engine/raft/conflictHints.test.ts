@@ -1,15 +1,15 @@
 // Without conflict hints, a leader repairs a log by the basic rule of Figure 2.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { deliverUntilQuiet, elect, fireHeartbeatTimer, logTerms, manualCluster } from './manualCluster.fixture.ts';
 
 const termsFrom = (terms: readonly number[]) =>
   fc.array(fc.constantFrom(...terms), { maxLength: 6 }).map((some) => some.toSorted((a, b) => a - b));
 
-it('tries every index from the end of its log down to the last one that both logs share', () => {
+it('tries every index from the end of its log down to the last one that both logs share', async () => {
   const logs = fc.tuple(termsFrom([1, 2]), termsFrom([3, 5]), termsFrom([4, 6]));
   const options = fc.record({ profile: fc.constantFrom('paper', 'etcd'), window: fc.constantFrom(1, 4) });
-  fc.assert(
+  await fc.assert(
     fc.property(logs, options, ([shared, own, other], chosen) => {
       const leader = [...shared, ...own];
       const settings = { logs: [leader, leader, [...shared, ...other]], terms: [6, 6, 6], noop: true };

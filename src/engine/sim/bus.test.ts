@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Envelope } from '../../model/network/message.ts';
 import { updateBus } from './bus.ts';
@@ -12,9 +12,9 @@ function due(deliverAt: number, seq: number): Envelope {
 const inOrder = (a: Envelope, b: Envelope) => a.deliverAt - b.deliverAt || a.seq - b.seq;
 
 describe('the bus', () => {
-  it('keeps what is in flight in the order in which it is due, whatever leaves and comes', () => {
+  it('keeps what is in flight in the order in which it is due, whatever leaves and comes', async () => {
     const instants = fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(instants, instants, fc.nat(), (before, coming, lot) => {
         const bus = before.map((at, seq) => due(at, seq)).sort(inOrder);
         const posted = coming.map((at, i) => due(at, before.length + i));

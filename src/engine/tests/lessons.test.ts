@@ -1,6 +1,6 @@
 // Every lesson does what it says, whatever the seed: the run shows the answers, solutions reach their goals, and it ends.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { CHAPTERS, LESSONS, QUIZ_CHAPTERS } from '../../content/lessons/lessons.ts';
@@ -80,10 +80,10 @@ describe('the path', () => {
     Array.from({ length: 300 }, (_, i) => i + 1),
     (_, i) => i < 5,
   ))
-    it(`begins with a lesson that is true whenever the reader acts, in ${seeds.length} tries`, suite, () => {
+    it(`begins with a lesson that is true whenever the reader acts, in ${seeds.length} tries`, suite, async () => {
       const { scenario } = FIRST_LESSON;
       const delay = fc.oneof(fc.nat(200), fc.nat(2000));
-      const tries = fc.sample(fc.array(delay, { minLength: 24, maxLength: 24 }), {
+      const tries = await fc.sample(fc.array(delay, { minLength: 24, maxLength: 24 }), {
         seed: seeds.length,
         numRuns: seeds.length,
       });

@@ -1,6 +1,6 @@
 // A scenario's line means what it says: its selectors, the checks that count, and the phrases about leaders and logs.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -164,7 +164,7 @@ const worlds = [1, 2, 3, 4, 5, 6].map(
 );
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 3000 })) {
-  it(`the result of a check doesn't depend on the seed's draws (${runs.numRuns} checks)`, suite, () => {
+  it(`the result of a check doesn't depend on the seed's draws (${runs.numRuns} checks)`, suite, async () => {
     let counted = 0;
     const check = fc.oneof(
       selection.map((list) => `value k0=none on ${list}`),
@@ -178,11 +178,11 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 3000 })) {
       counted += Number(/any|majority/.test(text));
       expect(judge({ ...world, setup: { ...world.setup, seed } }, text)).toEqual(judge(world, text));
     });
-    fc.assert(isFixed, runs);
+    await fc.assert(isFixed, runs);
     expect(counted).toBeGreaterThan(runs.numRuns / 20);
   });
 
-  it(`a partition's groups are its sides and at most one more (${runs.numRuns} partitions)`, suite, () => {
+  it(`a partition's groups are its sides and at most one more (${runs.numRuns} partitions)`, suite, async () => {
     const sides = fc.array(selection, { minLength: 1, maxLength: 3 });
     const isAsWritten = fc.property(fc.constantFrom(...worlds), sides, (world, lists) => {
       const read = parseCommand(`partition ${lists.join(' | ')}`, world.setup);
@@ -200,7 +200,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 3000 })) {
       expect(named.filter(Boolean).toSorted()).toEqual(expected.filter(Boolean).toSorted());
       expect(groups.filter((group) => group.some((id) => !placed.includes(id))).length).toBeLessThan(2);
     });
-    fc.assert(isAsWritten, runs);
+    await fc.assert(isAsWritten, runs);
   });
 }
 
@@ -316,7 +316,7 @@ describe('the new leader', () => {
   );
   const later = fc.constantFrom('wait 10', 'wait 600', 'restart down', 'resume servers', 'heal', 'crash any follower');
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
-    it(`leads a later term than the one that the fault has hit (${runs.numRuns} scripts)`, suite, () => {
+    it(`leads a later term than the one that the fault has hit (${runs.numRuns} scripts)`, suite, async () => {
       let found = 0;
       const isLater = fc.property(fc.nat(999), fault, fc.array(later, { maxLength: 3 }), (seed, first, lines) => {
         const script = ['let old = leader / let hit = leader.term', first, ...lines, 'await new leader within 1s'].join(
@@ -328,7 +328,7 @@ describe('the new leader', () => {
         expect(select(world, 'new leader').length).toBe(Number(ok));
         found += Number(ok);
       });
-      fc.assert(isLater, runs);
+      await fc.assert(isLater, runs);
       expect(found).toBeGreaterThan(runs.numRuns / 3);
     });
 });

@@ -1,5 +1,5 @@
 // `not`, `leader =` and `leader !=`, in scripts and breakpoints.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { builtInScenario } from '../../content/builtInScenario.ts';
 import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
@@ -20,14 +20,14 @@ function holds(world: World, text: string): boolean {
   return evaluateCondition(world, read.condition).holds;
 }
 
-it('exactly one of a condition and its denial holds', () => {
+it('exactly one of a condition and its denial holds', async () => {
   const worlds = [1, 2, 3, 4].map((seed) =>
     worldAfter(`seed ${seed}; workload; nemesis every 100; wait ${seed * 200}`),
   );
   const isOpposite = fc.property(conditionArbitrary(DEFAULT_SETUP).map(printCondition), (text) =>
     worlds.every((world) => holds(world, text) !== holds(world, `not ${text}`)),
   );
-  fc.assert(isOpposite, { seed: 1, numRuns: 300 });
+  await fc.assert(isOpposite, { seed: 1, numRuns: 300 });
 });
 
 it.each([

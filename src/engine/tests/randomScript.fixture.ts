@@ -1,5 +1,5 @@
 // Generates short scripts such as users write, with one statement on each line. About half of them fail.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const command = fc.constantFrom(
   'crash leader',

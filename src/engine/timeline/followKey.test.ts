@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { findPresetOrLesson } from '../../content/presets/presets.ts';
@@ -62,9 +62,9 @@ const randomJob = fc.record({
   pick: fc.nat(),
 });
 
-it('counts what a plain count of the files gives, after every read and write of random runs', LONG, () => {
+it('counts what a plain count of the files gives, after every read and write of random runs', LONG, async () => {
   let [doubled, shuffles] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(randomJob, ({ name, lines, reduces, bug, fault, at, pick }) => {
       const text = `${lines.map((words) => words.join(' ')).join('\n')}\nthe http://c.d`;
       const input = text.replace(/[\\\t\n]/g, (letter) => `\\u{${letter.charCodeAt(0).toString(16)}}`);

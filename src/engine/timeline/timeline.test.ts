@@ -1,5 +1,5 @@
 // The timeline's promise: however the cursor came to a place, the world there is the one that a run from zero comes to.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../../scripts/suites.ts';
 import { NEVER } from '../../model/base/ids.ts';
@@ -283,8 +283,8 @@ function make(timeline: Timeline, move: Move): void {
 
 describe('whatever a reader does', () => {
   for (const [part, suite] of propertySuites({ seed: 7, numRuns: 50 }))
-    it('leaves the world that the scenario with the user commands of the branch comes to', suite, () => {
-      fc.assert(
+    it('leaves the world that the scenario with the user commands of the branch comes to', suite, async () => {
+      await fc.assert(
         fc.property(fc.nat(1_000), fc.array(moves, { maxLength: 12 }), (seed, todo) => {
           const base = scenario({ seed, disk: [0, 10] });
           const timeline = createTimeline(simulatedSource(base, UNCHECKED_STEPPER));
@@ -299,8 +299,8 @@ describe('whatever a reader does', () => {
     });
 
   for (const [part, suite] of propertySuites({ seed: 8, numRuns: 50 }))
-    it('is found again by a link: the same hands, loaded, sought to the same cursor', suite, () => {
-      fc.assert(
+    it('is found again by a link: the same hands, loaded, sought to the same cursor', suite, async () => {
+      await fc.assert(
         fc.property(fc.nat(1_000), fc.array(moves, { minLength: 4, maxLength: 12 }), (seed, todo) => {
           const base = scenario({ seed });
           const timeline = createTimeline(simulatedSource(base, UNCHECKED_STEPPER));
@@ -319,8 +319,8 @@ describe('whatever a reader does', () => {
     it(
       'is grown again when its thread is lost: the same futures, as far, with the same worlds, in however many pieces',
       suite,
-      () => {
-        fc.assert(
+      async () => {
+        await fc.assert(
           fc.property(
             fc.nat(1_000),
             fc.array(moves, { minLength: 4, maxLength: 12 }),

@@ -1,5 +1,5 @@
 // Advice to wait is right, and a wait in vain has its obstacle named.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -56,7 +56,7 @@ it('says that the leader lacks an entry only if it does', () => {
 });
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 40 }))
-  it('names only obstacles that are there at the moment shown', suite, () => {
+  it('names only obstacles that are there at the moment shown', suite, async () => {
     const seen = new Set<string>();
     const fault = fc.constantFrom('crash n1 n2', 'crash n2 n3', 'cut n1 <> n2, n3', 'cut n3 <> rest', 'pause n3');
     const faults = fc.array(fc.tuple(fault, fc.constantFrom('', ' / wait 50', ' / wait 700')), {
@@ -87,15 +87,15 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 40 }))
         seen.add(advice.code);
       }
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
     expect([...seen]).toEqual(expect.arrayContaining(['no-leader', 'no-majority']));
   });
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 80 }))
-  it('advises await exactly where the edited script passes the line', suite, () => {
+  it('advises await exactly where the edited script passes the line', suite, async () => {
     const seen = new Set<boolean>();
     const check = fc.constantFrom('leader', 'answered', 'value x=1 on n2', 'n3.currentTerm > 1');
-    fc.assert(
+    await fc.assert(
       fc.property(scriptText, check, byHandLines, (script, last, byHand) => {
         const lines = [...script.split('\n'), `expect ${last}`, ...(byHand.length > 0 ? ['by hand'] : []), ...byHand];
         for (const { line, visit, advice } of linesOf(lines.join('\n'))) {

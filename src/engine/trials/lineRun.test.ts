@@ -1,5 +1,5 @@
 // What each line of a scenario did, and where its trial ends.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { parse } from '../../scenario/parse.ts';
@@ -103,7 +103,7 @@ describe.each([
 ])('on %i generated scripts', (numRuns, options) => {
   const ending = fc.constantFrom('', 'end');
 
-  it('the lines agree with the verdict, and their moments are in order', options, () => {
+  it('the lines agree with the verdict, and their moments are in order', options, async () => {
     const agrees = fc.property(scriptText, ending, byHandLines, (script, end, byHand) => {
       const text = [script, end, 'by hand', ...byHand];
       const { lines, visits, trial } = linesOf(...text);
@@ -119,10 +119,10 @@ describe.each([
         expect(world.now <= at && at <= nextAt).toBe(true);
       }
     });
-    fc.assert(agrees, { numRuns });
+    await fc.assert(agrees, { numRuns });
   });
 
-  it('no verdict comes before the last line has finished', options, () => {
+  it('no verdict comes before the last line has finished', options, async () => {
     const last = fc.constantFrom(
       '',
       'wait 2500',
@@ -136,10 +136,10 @@ describe.each([
       expect(open.nextAt).toBeGreaterThan(ended.world.now);
       expect(open.failures).toEqual(expect.arrayContaining([...ended.failures]));
     });
-    fc.assert(waits, { numRuns });
+    await fc.assert(waits, { numRuns });
   });
 
-  it('notes and checks by hand change no event and no world', options, () => {
+  it('notes and checks by hand change no event and no world', options, async () => {
     const runOf = (...text: string[]) => {
       const events: unknown[] = [];
       const { world } = runTrial(scenarioOf(...text), { until: { tick: 3100 }, onEvents: (some) => events.push(some) });
@@ -149,6 +149,6 @@ describe.each([
       const commands = byHand.filter((line) => !/note|expect/.test(line));
       expect(runOf(script, end, 'by hand', ...byHand)).toBe(runOf(script, end, 'by hand', ...commands));
     });
-    fc.assert(isSame, { numRuns });
+    await fc.assert(isSame, { numRuns });
   });
 });

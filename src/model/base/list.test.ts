@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { append, at, commonPrefixLength, emptyList, last, listOf, replaceAt, slice, take, toArray } from './list.ts';
 
 describe('a list', () => {
-  it('behaves as an array does, whatever is done to it', () => {
+  it('behaves as an array does, whatever is done to it', async () => {
     const change = fc.oneof(
       fc.record({ do: fc.constant('append' as const), n: fc.nat(999) }),
       fc.record({ do: fc.constant('take' as const), n: fc.nat(250) }),
       fc.record({ do: fc.constant('replace' as const), n: fc.nat(250) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(999), { maxLength: 200 }), fc.array(change, { maxLength: 60 }), (start, changes) => {
         let list = listOf(start);
         let array = start;
@@ -47,9 +47,9 @@ describe('a list', () => {
     expect(more.root[6]).not.toBe(list.root[6]);
   });
 
-  it('knows how far it agrees with another from the start', () => {
+  it('knows how far it agrees with another from the start', async () => {
     const items = fc.array(fc.nat(1), { maxLength: 2200 });
-    fc.assert(
+    await fc.assert(
       fc.property(items, items, fc.nat(2200), (start, end, kept) => {
         const a = listOf([...start, ...end]);
         let b = take(a, kept);

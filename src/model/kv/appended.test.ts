@@ -1,13 +1,13 @@
 // Whether a value counts as appended to, against the writes that made it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listOf } from '../base/list.ts';
 import { appendedKeys } from './appended.ts';
 import type { Operation } from './operation.ts';
 
-it('a store at any point of a history has the keys whose last applied write is an append', () => {
+it('a store at any point of a history has the keys whose last applied write is an append', async () => {
   const write = fc.record({ type: fc.constantFrom('put', 'append'), key: fc.constantFrom('x', 'y', 'z') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(write), (writes) => {
       const ops = writes.map((op, i) => ({ ...op, value: `<${i}>` }));
       const operations = listOf(ops.map((op) => ({ op }) as Operation));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { committedIndex, hasMajority, majority, voteResult } from './quorum.ts';
 
@@ -49,9 +49,9 @@ describe('a majority', () => {
 });
 
 describe('the committed index', () => {
-  it('is the highest one that a majority has', () => {
+  it('is the highest one that a majority has', async () => {
     const index = fc.integer({ min: 0, max: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(index, { minLength: 1, maxLength: 7 }), (acked) => {
         const sorted = [...acked].sort((a, b) => b - a);
         const known = Object.fromEntries(acked.map((value, i) => [i, value]));

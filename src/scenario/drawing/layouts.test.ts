@@ -1,6 +1,6 @@
 // Layouts as people paste them. Each is read rightly, or gets a question or a reason.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { printDrawing } from '../printDrawing.ts';
@@ -280,7 +280,7 @@ it.each([
   ['a row of 1,001 characters', `${'A: 1 1 3'.padEnd(1001)}\nB: 1`, 'long-row@1:1'],
 ])('The limits decide on a text with %s', (_, text, expected) => expect(read(text)).toBe(expected));
 
-it('Every word of a text is used, or is listed as left out', LONG, () => {
+it('Every word of a text is used, or is listed as left out', LONG, async () => {
   const log = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 2, maxLength: 4 }).map((terms) => terms.sort());
   const entryForms: ((term: number, index: number) => string)[] = [
     (term) => `${term}`,
@@ -316,11 +316,11 @@ it('Every word of a text is used, or is listed as left out', LONG, () => {
     );
     expect([...used, ...leftOut.flatMap(({ text }) => wordsIn(text))].sort()).toEqual(wordsIn(lines.join('\n')).sort());
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
   expect(answers).toBeGreaterThan(150);
 });
 
-it('A remark added to a row changes nothing, or gets no answer', LONG, () => {
+it('A remark added to a row changes nothing, or gets no answer', LONG, async () => {
   const remark = fc.constantFrom(
     'stepped down',
     'old leader, stepped down',
@@ -365,6 +365,6 @@ it('A remark added to a row changes nothing, or gets no answer', LONG, () => {
     answers++;
     expect(result.drawing).toMatchObject({ term: null, servers: logs.map((terms) => ({ log: terms, isDown: false })) });
   });
-  fc.assert(property, { seed: 1, numRuns: 1200 });
+  await fc.assert(property, { seed: 1, numRuns: 1200 });
   expect(answers).toBeGreaterThan(200);
 });

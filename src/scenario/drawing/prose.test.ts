@@ -1,5 +1,5 @@
 // Prose around clear rows is left out, unless a sentence only says that a server is down, or that there are more servers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, LONG } from '../../../scripts/suites.ts';
 import { readDrawing } from '../readDrawing.ts';
@@ -7,7 +7,7 @@ import { readDrawing } from '../readDrawing.ts';
 const ROWS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
 const DRAWING = { term: null, servers: [[1, 1, 2], [1, 1], [1]].map((log) => ({ log, isDown: false })) };
 
-it('a crash is refused as a whole sentence, and left out as a part of one', LONG, () => {
+it('a crash is refused as a whole sentence, and left out as a part of one', LONG, async () => {
   const subject = fc.constantFrom('S1', 'Server 2', 'The leader', 'S1 and S3');
   const verb = fc.constantFrom('crashes', 'has crashed', 'failed', 'is cut off', 'has been cut off', '挂了');
   const longer = fc.constantFrom('# and restarts. Who can win?', 'Who wins if #?', 'Nobody says that #');
@@ -18,7 +18,7 @@ it('a crash is refused as a whole sentence, and left out as a part of one', LONG
     for (const pasted of [`${ROWS}\n${text}`, `${text}\n${ROWS}`])
       expect(readDrawing(pasted)).toMatchObject({ ok: true, drawing: DRAWING, leftOut: [{ text }] });
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 it.each([
@@ -113,7 +113,7 @@ it.each([
   expect(readDrawing(`${heading}\nLeader: 1 1 2\nFollower: 1 1`)).toHaveProperty('drawing.servers.length', size);
 });
 
-it('aligned columns raise no doubt', () => {
+it('aligned columns raise no doubt', async () => {
   const log = fc
     .array(fc.integer({ min: 9, max: 10 }), { minLength: 2, maxLength: 3 })
     .map((terms) => terms.sort((a, b) => a - b));
@@ -129,5 +129,5 @@ it('aligned columns raise no doubt', () => {
       });
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: 150 });
 });

@@ -1,5 +1,5 @@
 // A correction does what the typed words evidently mean. Otherwise there is none, and the message names the choices.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -217,7 +217,7 @@ const target = fc.constantFrom(
 );
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
-  it(`a corrected repair ends its fault, or its line gets a warning (${runs.numRuns} scripts)`, suite, () => {
+  it(`a corrected repair ends its fault, or its line gets a warning (${runs.numRuns} scripts)`, suite, async () => {
     let repaired = 0;
     const isSafe = fc.property(fc.nat(999), pair, target, (seed, [fault, repair], who) => {
       const start = `raft 1\nseed ${seed}\nawait leader\n`;
@@ -228,11 +228,11 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
       expect(isWhole || remarks.length + linesWithoutEffect.length > 0, lines).toBe(true);
       repaired += Number(isWhole);
     });
-    fc.assert(isSafe, runs);
+    await fc.assert(isSafe, runs);
     expect(repaired).toBeGreaterThan(runs.numRuns / 5);
   });
 
-it('corrects a line in the same way, whatever the script above it has done', () => {
+it('corrects a line in the same way, whatever the script above it has done', async () => {
   const above = fc.constantFrom(
     ...'crash leader|crash any follower|restart down|cut n1 <> n2|heal|wait 1s|remove n4|call c1 put color red'.split(
       '|',
@@ -247,10 +247,10 @@ it('corrects a line in the same way, whatever the script above it has done', () 
     const below = acceptAll(line, `${START}${lines.join('\n')}\n`);
     expect([below.lines, below.message]).toEqual([alone.lines, alone.message]);
   });
-  fc.assert(isSame, { seed: 1, numRuns: 60 });
+  await fc.assert(isSame, { seed: 1, numRuns: 60 });
 });
 
-it('corrects the statements of one line as it does those of several', () => {
+it('corrects the statements of one line as it does those of several', async () => {
   const statement = fc.constantFrom(
     ...'partition n1 | rest,split n1,partition the leader,partition leader | rest,wait 1s,+5 kill all followers'.split(
       ',',
@@ -264,6 +264,6 @@ it('corrects the statements of one line as it does those of several', () => {
     compared++;
     expect(acceptAll(statements.join('; ')).lines).toBe(apart.lines.replaceAll(' / ', '; '));
   });
-  fc.assert(isSame, { seed: 1, numRuns: 80 });
+  await fc.assert(isSame, { seed: 1, numRuns: 80 });
   expect(compared).toBeGreaterThan(40);
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { isGoalOpen } from '../../model/scenario/director.ts';
@@ -42,7 +42,7 @@ it('a goal’s write takes the place of the default one, until the goal is reach
   expect([world().director.stop?.isReached, labels('c1')]).toEqual([true, ['Put x 2', 'Get x']]);
 });
 
-it('offers each request of a solution once, and a default only for another operation', () => {
+it('offers each request of a solution once, and a default only for another operation', async () => {
   const request = fc.constantFrom(
     'put x 5',
     'put color "dark red"',
@@ -61,7 +61,7 @@ it('offers each request of a solution once, and a default only for another opera
     const expected = [...new Set(requests), ...defaults].map((words) => `call c1 ${words}`);
     expect(offered('c1').map(({ command }) => printCommand(command))).toEqual(expected);
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 it.each(['clerks 0', 'clerks 1'])('the leader takes the entries of `solve start`, with %s', (setup) => {

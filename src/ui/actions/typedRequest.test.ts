@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { runTrial } from '../../engine/trials/trial.ts';
@@ -118,7 +118,7 @@ const asTyped = (word: string, needsQuotes: RegExp): string =>
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 })) {
   it(`a value comes back from get, also in a link and a file (${runs.numRuns} runs)`, suite, async () => {
-    const comesBack = fc.asyncProperty(text, text, async (key, value) => {
+    const comesBack = fc.property(text, text, async (key, value) => {
       const { session, state } = testSession();
       await session.load(read('raft 1\nnodes 1\ntimeout n1'));
       await session.seek({ tick: 50 });

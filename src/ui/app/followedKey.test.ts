@@ -1,5 +1,5 @@
 // The key that a job's table follows travels in links, and stays with its job.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DEFAULT_LINK_VIEW, decodeLink, encodeLink, MAX_FOLLOWED_KEY_CHARS } from '../../links/link.ts';
 import { read, testSession } from '../session/page.fixture.ts';
@@ -23,12 +23,12 @@ function keyOf(link: string): string | undefined {
   return decoded.link.view.followedKey;
 }
 
-it('any key survives a link, also at the end of a sentence or encoded again', () => {
+it('any key survives a link, also at the end of a sentence or encoded again', async () => {
   const piece = fc.oneof(
     fc.constantFrom('_0041', '%41', '&t=', '#', '+', ' ', '\n', '.', '。', '北京', '\ud83d', '\u212a'),
     fc.nat(0xffff).map((code) => String.fromCharCode(code)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { minLength: 1 }), (pieces) => {
       const key = pieces.join('');
       const link = linkWith(key);

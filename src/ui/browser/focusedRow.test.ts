@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type FocusedRow, followRow, rowKey } from './focusedRow.ts';
 
-it('however a list changes, its keys differ, and the focused element stays, with its row while that exists', () => {
+it('however a list changes, its keys differ, and the focused element stays, with its row while that exists', async () => {
   const lists = fc.array(fc.shuffledSubarray([...'abcde'], { minLength: 1 }));
   const property = fc.property(lists, (changes) => {
     let row: FocusedRow | null = { id: 'c', index: 2, key: 'c', isInherited: false };
@@ -16,5 +16,5 @@ it('however a list changes, its keys differ, and the focused element stays, with
       expect(followRow(row, ids, true), 'or the list would render for ever').toBe(row);
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

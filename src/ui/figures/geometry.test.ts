@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   angleInDegrees,
@@ -36,8 +36,8 @@ describe('the plane', () => {
     expect(offsetPoint({ x: 0, y: 0 }, { x: 0, y: 1 }, 10, 3)).toEqual({ x: -3, y: 10 });
   });
 
-  it('has a direction of length 1 between any two places, even between equal ones', () => {
-    fc.assert(
+  it('has a direction of length 1 between any two places, even between equal ones', async () => {
+    await fc.assert(
       fc.property(point, point, (a, b) => {
         const { x, y } = direction(a, b);
         expect(Math.hypot(x, y)).toBeCloseTo(1, 9);
@@ -62,8 +62,8 @@ describe('a curve', () => {
     expect(angleInDegrees(cubicDirection(curve, 1))).toBeGreaterThan(88);
   });
 
-  it('with its middle points at the thirds is a straight line run through evenly', () => {
-    fc.assert(
+  it('with its middle points at the thirds is a straight line run through evenly', async () => {
+    await fc.assert(
       fc.property(point, point, fc.integer({ min: 0, max: 100 }), (a, d, percent) => {
         const straight = { a, b: lerpPoint(a, d, 1 / 3), c: lerpPoint(a, d, 2 / 3), d };
         expect(distance(pointOnCubic(straight, percent / 100), lerpPoint(a, d, percent / 100))).toBeLessThan(1e-9);

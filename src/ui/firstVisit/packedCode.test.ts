@@ -1,5 +1,5 @@
 // e2e/browsers/fileStarts.ts sends packed texts through the HTML parsers of three browsers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { packCode, unpackCode } from './packedCode.ts';
 
@@ -11,8 +11,8 @@ const segmentChars = fc.integer({ min: 1, max: 20 });
 const segmentsIn = (html: string) =>
   Array.from(html.matchAll(/<script[^>]*>(.*?)(<\/script>|$)/gs), ([, text = '']) => text);
 
-it('unpacks a file whole, and gives nothing of one that is cut off before the end of its code', () => {
-  fc.assert(
+it('unpacks a file whole, and gives nothing of one that is cut off before the end of its code', async () => {
+  await fc.assert(
     fc.property(code, segmentChars, (text, chars) => {
       const html = Buffer.from(packCode(text, chars).join('\n')).toString();
       expect(unpackCode(segmentsIn(html), text.length)).toBe(text);

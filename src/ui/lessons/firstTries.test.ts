@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../content/lessons/lessons.ts';
 import { buildQuiz } from '../../content/lessons/quiz.ts';
@@ -145,7 +145,7 @@ it('gives the grader’s verdicts and score, however an answer is left and where
     choice: fc.constantFrom(0, 1),
     closesAfter: fc.constantFrom('the goal', 'the choice', 'the answer'),
   });
-  const property = fc.asyncProperty(fc.array(visit, { minLength: 2, maxLength: 3 }), async (visits) => {
+  const property = fc.property(fc.array(visit, { minLength: 2, maxLength: 3 }), async (visits) => {
     stored.clear();
     for (const [i, { earlyChoice, leavesBy, victim, choice, closesAfter }] of visits.entries()) {
       const end = i === visits.length - 1 ? 'the answer' : closesAfter;

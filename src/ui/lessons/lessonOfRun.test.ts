@@ -1,6 +1,6 @@
 // A lesson that is made from a run passes its own check, and repeats that run exactly.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { randomFaultScenario } from '../../cli/randomRuns/faultScenario.ts';
@@ -101,9 +101,9 @@ function checkRunsByHand(seeds: readonly number[]): void {
   expect(texts.join()).toMatch(/^@\d+ms\.\d+ /m);
 }
 
-function checkScripts(numRuns: number): void {
+async function checkScripts(numRuns: number): Promise<void> {
   const share = fc.integer({ min: 0, max: 100 }).map((n) => n / 100);
-  fc.assert(
+  await fc.assert(
     fc.property(scriptText, byHandLines, share, share, (script, lines, at, later) => {
       checkQuestion(parsed([script, 'by hand', ...lines].join('\n')), 3200, at, later);
     }),
@@ -114,9 +114,9 @@ function checkScripts(numRuns: number): void {
 describe('a question about a run', () => {
   it('has the author’s cluster at the question and at the end, on random runs by hand', () => checkRunsByHand([1]));
   it('has it on random scripts with commands by hand', () => checkScripts(4));
-  it('has it on many more', LONG, () => {
+  it('has it on many more', LONG, async () => {
     checkRunsByHand(Array.from({ length: 20 }, (_, i) => i + 2));
-    checkScripts(100);
+    await checkScripts(100);
   });
 
   it('has it under random faults and workloads', LONG, () => {
@@ -287,9 +287,9 @@ describe('a lesson from a run', () => {
   });
 });
 
-it('splits any text into stops that fit, and loses nothing of it', () => {
+it('splits any text into stops that fit, and loses nothing of it', async () => {
   const part = fc.constantFrom('word ', 'end. ', 'so, ', '– ', '领导者', '日志。', '，', '😀', 'n1\n', '3.5 ', '  ');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { maxLength: 150, size: 'max' }), (parts) => {
       const stops = splitIntoStops(parts.join(''));
       expect(stops.filter((stop) => wordsIn(stop) > 25 || stop.split(/\s+/).length > 25)).toEqual([]);

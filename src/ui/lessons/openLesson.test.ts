@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { bySuite } from '../../../scripts/suites.ts';
 import { QUIZ_CHAPTERS, quizId } from '../../content/lessons/lessons.ts';
@@ -82,7 +82,7 @@ it('the latest own attempt opens, whatever was answered on links before or after
   const link = fc.record({ from: fc.integer({ min: 2, max: 3 }), more: fc.nat(1) });
   const links = fc.array(link, { maxLength: 2 });
   const own = fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), links), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(own, async (attempts) => {
+  const property = fc.property(own, async (attempts) => {
     await reset();
     attempts.forEach(([answered, later], i) => {
       store('logs', SEED + i, 1, answered);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { LESSONS } from '../../content/lessons/lessons.ts';
@@ -66,7 +66,7 @@ for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 120 }))
       { text: builtIn.text, preset: builtIn.id, counts: false },
       { text: `${LESSON_TEXT}${FOR_LECTURE_LINE}\n`, preset: null, counts: false },
     );
-    const property = fc.asyncProperty(lesson, fc.nat(12), fc.boolean(), async (source, presses, isFirstPage) => {
+    const property = fc.property(lesson, fc.nat(12), fc.boolean(), async (source, presses, isFirstPage) => {
       const sent = await sentLink(source.text, presses, source.preset);
       const { state, stop } = await receive(sent.link, isFirstPage);
       const isSpoiled = source.counts && (sent.stop?.right !== null || sent.stop.isReached);
@@ -201,22 +201,17 @@ for (const [runs, suite] of propertySuites({ seed: 149, numRuns: 60 }))
       { text: chapterQuiz('logs', 7), presses: [1, 3, 5] },
       { text: forStudents('puzzle-vote-not-durable'), presses: [2] },
     );
-    const property = fc.asyncProperty(
-      lesson,
-      fc.nat(2),
-      fc.boolean(),
-      async ({ text, presses }, index, isFirstPage) => {
-        stored.clear();
-        const sent = await sentLink(text, presses[index % presses.length]!);
-        const reader = await receive(sent.link, isFirstPage);
-        const hasMoves = selectUserCommands(sent.session.store.getState()).length > 0;
-        expect([reader.state().notices[0]?.detail !== '', stored.size]).toEqual([hasMoves, 0]);
-        await pressOffer(reader);
-        expect([reader.state().step, reader.state().notices]).toEqual([sent.step, []]);
-        expect(reader.tries()).toMatchObject([{ stop: sent.stop?.number, moves: null }]);
-        expect(openTasks(reader.state()).map(({ stop }) => stop)).not.toContain(sent.stop?.number);
-      },
-    );
+    const property = fc.property(lesson, fc.nat(2), fc.boolean(), async ({ text, presses }, index, isFirstPage) => {
+      stored.clear();
+      const sent = await sentLink(text, presses[index % presses.length]!);
+      const reader = await receive(sent.link, isFirstPage);
+      const hasMoves = selectUserCommands(sent.session.store.getState()).length > 0;
+      expect([reader.state().notices[0]?.detail !== '', stored.size]).toEqual([hasMoves, 0]);
+      await pressOffer(reader);
+      expect([reader.state().step, reader.state().notices]).toEqual([sent.step, []]);
+      expect(reader.tries()).toMatchObject([{ stop: sent.stop?.number, moves: null }]);
+      expect(openTasks(reader.state()).map(({ stop }) => stop)).not.toContain(sent.stop?.number);
+    });
     await fc.assert(property, runs);
   });
 

@@ -1,6 +1,6 @@
 // Each line says what it did: the message that it hit, that it had no effect, or the guarantee that broke meanwhile.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -193,7 +193,7 @@ const otherLine = fc.constantFrom(
 const EVENT_OF = { drop: 'MessageLost', delay: 'MessageDelayed', duplicate: 'MessageDuplicated' };
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 500 }))
-  it('on random scripts, a line without effect can be removed, and a named message was really hit', suite, () => {
+  it('on random scripts, a line without effect can be removed, and a named message was really hit', suite, async () => {
     const seen = { hits: 0, misses: 0 };
     const property = fc.property(
       fc.nat(999),
@@ -242,6 +242,6 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 500 }))
         expect(named.sort()).toEqual(faults.sort());
       },
     );
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
     expect(Math.min(seen.hits, seen.misses)).toBeGreaterThan(10);
   });

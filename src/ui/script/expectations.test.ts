@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -17,7 +17,7 @@ const START = 'raft 1\nnodes 3  snapshot-every 2  disk 0..9\ncall c1 put "a b" "
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 25 }))
   it('every value that a moment offers passes in the shell, from the saved text', suite, async () => {
     const cursor = fc.oneof(fc.record({ step: fc.nat(150) }), fc.record({ tick: fc.nat(3000) }));
-    const passes = fc.asyncProperty(byHandLines, cursor, fc.nat(2), async (lines, at, index) => {
+    const passes = fc.property(byHandLines, cursor, fc.nat(2), async (lines, at, index) => {
       const { session, state } = testSession();
       await session.load(read([START, ...lines.filter((line) => !/expect|note/.test(line))].join('\n')));
       await session.seek(at);

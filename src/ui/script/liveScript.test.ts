@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { lessonTemplate } from '../../content/lessons/template.ts';
@@ -18,7 +18,7 @@ describe.each([
   [40, LONG],
 ])('in %i generated scripts', (numRuns, suite) => {
   it('stepping forward and back visits the same moments, and a click one of them', suite, async () => {
-    const property = fc.asyncProperty(anyText, async (text) => {
+    const property = fc.property(anyText, async (text) => {
       const { script, state, check, settle } = await editorWith(text);
       const moment = () => [script.chosen.getState()?.line, state().step, state().shownAt, state().world];
       script.show(1);
@@ -42,7 +42,7 @@ describe.each([
   });
 
   it('the marks and the verdict agree with the trial that the CLI runs', suite, async () => {
-    const property = fc.asyncProperty(anyText, async (text) => {
+    const property = fc.property(anyText, async (text) => {
       const { check } = await editorWith(text);
       const { ok, failures } = runTrial(read(text), { until: null });
       const crossed = lineMarks(check()).filter((mark) => mark.text.startsWith('✗'));

@@ -1,6 +1,6 @@
 // A line that does something other than what its words suggest gets a remark, and the remark's advice ends it.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byBreadth, LONG, propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -161,20 +161,24 @@ const isWhole = (world: World) =>
   serversOf(world).every(({ health, rate, disk }) => health === 'up' && rate === 1000 && !disk.fault);
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 400 }))
-  it(`the line that a remark names repairs the fault, and gets no remark (${runs.numRuns} scripts)`, suite, () => {
-    let remarked = 0;
-    const repairs = fc.property(fc.nat(999), faultAndRepair, role, (seed, lines, who) => {
-      const [fault, repair] = lines.map((line) => line.replace('X', who));
-      const run = (last?: string) => {
-        const { scenario } = checked(`raft 1; seed ${seed}; await leader / ${fault} / wait 700 / ${last} / end`);
-        return runHeadless(scenario, { until: null });
-      };
-      const instead = run(repair).remarks[0]?.remark.instead;
-      if (!instead) return;
-      remarked++;
-      const { world, remarks } = run(instead);
-      expect([isWhole(world), remarks], `${fault} / ${instead}`).toEqual([true, []]);
-    });
-    fc.assert(repairs, runs);
-    expect(remarked).toBeGreaterThan(runs.numRuns / 4);
-  });
+  it(
+    `the line that a remark names repairs the fault, and gets no remark (${runs.numRuns} scripts)`,
+    suite,
+    async () => {
+      let remarked = 0;
+      const repairs = fc.property(fc.nat(999), faultAndRepair, role, (seed, lines, who) => {
+        const [fault, repair] = lines.map((line) => line.replace('X', who));
+        const run = (last?: string) => {
+          const { scenario } = checked(`raft 1; seed ${seed}; await leader / ${fault} / wait 700 / ${last} / end`);
+          return runHeadless(scenario, { until: null });
+        };
+        const instead = run(repair).remarks[0]?.remark.instead;
+        if (!instead) return;
+        remarked++;
+        const { world, remarks } = run(instead);
+        expect([isWhole(world), remarks], `${fault} / ${instead}`).toEqual([true, []]);
+      });
+      await fc.assert(repairs, runs);
+      expect(remarked).toBeGreaterThan(runs.numRuns / 4);
+    },
+  );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { encodeLink } from '../../links/link.ts';
@@ -239,7 +239,7 @@ for (const [numRuns, suite] of [
 ] as const) {
   it(`a walk loses no typed line, and the run follows the text (walks: ${numRuns})`, suite, async () => {
     const move = fc.constantFrom(...(Object.keys(MOVES) as (keyof typeof MOVES)[]), 'click', 'undo', 'undo', 'rewind');
-    await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 40, size: 'max' }), walk), { numRuns, seed: 1 });
+    await fc.assert(fc.property(fc.array(move, { maxLength: 40, size: 'max' }), walk), { numRuns, seed: 1 });
   });
 }
 

@@ -1,5 +1,5 @@
 import { EditorState, type TransactionSpec } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { currentVersion, NO_TEXTS, type RunPlace, type TextHistory } from '../store/texts.ts';
 import { typingOf } from '../widgets/editor/typingOf.ts';
@@ -36,7 +36,7 @@ it('undoes typing line by line, and a deletion or a paste by itself', () => {
   expect(undoneTexts(history)).toEqual([...waits, 'heal', '']);
 });
 
-it('can return to whatever was on screen, or to a text that goes on from it', () => {
+it('can return to whatever was on screen, or to a text that goes on from it', async () => {
   const property = fc.property(fc.array(fc.constantFrom(...'ab \n\b\b', 'paste', null), { size: 'medium' }), (keys) => {
     let history = NO_TEXTS;
     const seen = keys.map((key, i) => {
@@ -47,7 +47,7 @@ it('can return to whatever was on screen, or to a text that goes on from it', ()
     expect(seen.filter((text) => !texts.some((one) => one.startsWith(text)))).toEqual([]);
     expect(texts.filter((text, i) => text === texts[i + 1])).toEqual([]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('forgets the oldest versions beyond its limits, but never the previous one', () => {

@@ -1,5 +1,5 @@
 // A check that may have tested nothing gets a warning, its sound look-alikes get none, and the advice works.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byBreadth, LONG, propertySuites } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -84,9 +84,9 @@ it.each(['workload', 'partition n1 | n2 | n3 | n4 | n5 / workload / wait 4s / he
     expectAdviceToWork(['no-answers', `clerks 3 / bug no-dedup / loss 20% / ${lines} / expect linearizable`, false], 1),
 );
 
-it('the advice tests the claim with any seed', LONG, () => {
+it('the advice tests the claim with any seed', LONG, async () => {
   const property = fc.property(fc.constantFrom(...VACUOUS), fc.integer({ min: 2, max: 9999 }), expectAdviceToWork);
-  fc.assert(property, { seed: 1, numRuns: byBreadth({ sample: 100, full: 400 }) });
+  await fc.assert(property, { seed: 1, numRuns: byBreadth({ sample: 100, full: 400 }) });
 });
 
 it.each([
@@ -144,7 +144,7 @@ const randomCheck = fc.constantFrom(
 );
 
 for (const [runs, suite] of propertySuites({ seed: 2, numRuns: 400 }))
-  it(`following the advice removes the warning of ${runs.numRuns} random scripts`, suite, () => {
+  it(`following the advice removes the warning of ${runs.numRuns} random scripts`, suite, async () => {
     const lines = fc.array(randomLine, { maxLength: 5 });
     const property = fc.property(fc.nat(999), fc.boolean(), lines, randomCheck, (seed, writes, commands, check) => {
       const start = [`seed ${seed} ${S}`, ...(writes ? [W] : []), 'let old = leader'];
@@ -152,7 +152,7 @@ for (const [runs, suite] of propertySuites({ seed: 2, numRuns: 400 }))
       fc.pre(reasonsOf(script).length > 0);
       expect(reasonsOf(followAdvice(script)), script).toEqual([]);
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
   });
 
 it('the editor, the seeds and the CLI give the same warning', () => {

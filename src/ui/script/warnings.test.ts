@@ -1,5 +1,5 @@
 // A warning blames only a script that missed its aim, and its advice ends it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byBreadth, LONG } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -104,7 +104,7 @@ const faultLine = fc.oneof(
 const repairLine = fc.constantFrom('heal', 'mend n1 <> n2', 'mend n1 > n2, n3', 'connect n2', 'restart n2');
 const otherLine = fc.constantFrom('call c1 put x 1', 'wait 30', 'wait 120', 'timeout n3');
 
-it('on random scripts, following any advice ends its warning', { ...LONG, timeout: 120_000 }, () => {
+it('on random scripts, following any advice ends its warning', { ...LONG, timeout: 120_000 }, async () => {
   const seen = new Set<string>();
   const script = fc.array(fc.oneof(nextLine, faultLine, repairLine, otherLine), { minLength: 4 });
   const property = fc.property(fc.nat(999), fc.constantFrom('plain', 'labrpc'), script, (seed, network, body) => {
@@ -130,6 +130,6 @@ it('on random scripts, following any advice ends its warning', { ...LONG, timeou
       expect(kind === 'repair' ? fresh.filter(isOwn) : fresh, `line ${line}`).toEqual([]);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: byBreadth({ sample: 100, full: 400 }) });
+  await fc.assert(property, { seed: 1, numRuns: byBreadth({ sample: 100, full: 400 }) });
   expect([...seen].sort()).toEqual(['arrival', 'check', 'repair']);
 });

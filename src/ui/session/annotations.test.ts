@@ -1,5 +1,5 @@
 // Notes and checks by hand, from the session to the text, the link and the shell.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
@@ -71,7 +71,7 @@ for (const [numRuns, options] of [
   it(`any note comes back from a link at its moment, which it doesn’t change (${numRuns} runs)`, options, async () => {
     const cursor = fc.oneof(fc.record({ step: fc.nat(40) }), fc.record({ tick: fc.nat(600) }));
     const moves = fc.array(cursor, { maxLength: 3 });
-    const survives = fc.asyncProperty(scriptText, moves, cursor, noteText, async (script, commandsAt, noteAt, text) => {
+    const survives = fc.property(scriptText, moves, cursor, noteText, async (script, commandsAt, noteAt, text) => {
       const { session, state, note } = await open(script);
       for (const at of commandsAt) await session.seek(at).then(() => session.perform(restart));
       await session.seek(noteAt);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeLink } from '../../links/link.ts';
 import { currentLink, openLink } from '../app/permalink.ts';
@@ -15,7 +15,7 @@ it('is the key that the current line checks, for a link’s sender and its reade
     (key: string) => `await committed ${key}=2 on 2`,
     (key: string) => `wait 1s\nby hand\n@600 expect not value ${key}=2 on n1`,
   ];
-  const isChecked = fc.asyncProperty(fc.constantFrom(...KEYS), fc.constantFrom(...endings), async (key, ending) => {
+  const isChecked = fc.property(fc.constantFrom(...KEYS), fc.constantFrom(...endings), async (key, ending) => {
     const [sender, reader] = [testSession(), testSession()];
     await sender.session.load(read(WRITTEN + ending(key)));
     await sender.session.seek({ tick: 599 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { AREA_IDS } from './areas.ts';
 import { selectArea, selectIsPresenting } from './selectors.ts';
@@ -15,10 +15,10 @@ const MOVES: readonly (() => void)[] = [
   () => pageStore.setState({ lastDebugScreen: { kind: 'recording' } }),
 ];
 
-it('reaches every area from any screen, and returns from a presentation', () => {
+it('reaches every area from any screen, and returns from a presentation', async () => {
   const reset = (): void => pageStore.setState(pageStore.getInitialState());
   onTestFinished(reset);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...MOVES)), fc.constantFrom(...AREA_IDS), (moves, id) => {
       reset();
       for (const move of moves) move();

@@ -1,6 +1,6 @@
 // A student with two browsers takes a test and a homework in random ways. A model notes each first try, and after every
 // move the page must agree with it, and with the grader.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { chapterQuiz } from '../../content/lessons/quiz.ts';
@@ -293,7 +293,7 @@ const walks = fc.noBias(fc.array(fc.tuple(fc.constantFrom(...SERIES), fc.nat(5))
 
 for (const [part, suite] of propertySuites({ seed: 1, numRuns: 30 }))
   it('no first try changes, no finished attempt is lost, and the page’s score is the grader’s', suite, async () => {
-    const property = fc.asyncProperty(walks, async (walk) => {
+    const property = fc.property(walks, async (walk) => {
       await closePage();
       browsers = [newBrowser(), newBrowser()];
       draws = 0;

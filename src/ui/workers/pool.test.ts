@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createWorkerPool, IDLE_MS, type WorkerPool } from './pool.ts';
 import { createEngineConnection, type EngineWorker } from './remote.ts';
@@ -31,7 +31,7 @@ it('gives each job one worker of its own, in order, also after a job has failed,
     fails: fc.boolean(),
   });
   return fc.assert(
-    fc.asyncProperty(fc.array(job, { minLength: 1 }), async (jobs) => {
+    fc.property(fc.array(job, { minLength: 1 }), async (jobs) => {
       const { pool, running } = setUp(3);
       const lent = new Set<unknown>();
       const begun: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
 import type { Action } from '../../model/story.ts';
@@ -6,9 +6,9 @@ import { commandArbitrary } from '../../scenario/arbitrary.fixture.ts';
 import { COMMAND_WORDS } from '../../scenario/commands.ts';
 import { actionSentences } from './commandSentences.ts';
 
-it('gives each type of command whole sentences of its own', () => {
+it('gives each type of command whole sentences of its own', async () => {
   const types = new Map<string, string>();
-  for (const command of fc.sample(commandArbitrary(DEFAULT_SETUP), { seed: 1, numRuns: 600 })) {
+  for (const command of await fc.sample(commandArbitrary(DEFAULT_SETUP), { seed: 1, numRuns: 600 })) {
     const rest = { nodes: ['n1'], isOnLeader: false, op: null, isQueued: false, envelope: null };
     const action: Action = { ref: { step: 1, n: 0 }, at: 0, by: 'hand', command, ...rest };
     const text = actionSentences([action])

@@ -1,6 +1,6 @@
 // The story says who really reaches whom, and the events' words for a command don't mislead.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { stepCursor } from '../../engine/timeline/timeline.ts';
@@ -169,7 +169,7 @@ function toldGroups(text: string, ids: string[]) {
 }
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 900 })) {
-  it(`the groups in the story are those of the real links (${runs.numRuns} scripts)`, suite, () => {
+  it(`the groups in the story are those of the real links (${runs.numRuns} scripts)`, suite, async () => {
     let checked = 0;
     const isTrue = fc.property(fc.integer({ min: 3, max: 5 }).chain(scripts), (script) => {
       for (const { event, before, after, text } of playEach(script)) {
@@ -194,11 +194,11 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 900 })) {
           ).toEqual([]);
       }
     });
-    fc.assert(isTrue, runs);
+    await fc.assert(isTrue, runs);
     expect(checked).toBeGreaterThan(runs.numRuns / 2);
   });
 
-  it(`a settled command, printed and read again, leaves the same links (${runs.numRuns} scripts)`, suite, () => {
+  it(`a settled command, printed and read again, leaves the same links (${runs.numRuns} scripts)`, suite, async () => {
     const rules = (world: World) =>
       world.nodes.map((a) => world.nodes.map((b) => a !== b && linkRule(world, a.id, b.id).cut));
     const isSame = fc.property(fc.integer({ min: 2, max: 6 }).chain(scripts), (script) => {
@@ -210,15 +210,12 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 900 })) {
         expect(rules(performCommand(before, parsed.command, event.at + 1, 0).world), line).toEqual(rules(after));
       }
     });
-    fc.assert(isSame, runs);
+    await fc.assert(isSame, runs);
   });
 }
 
-it('keeps the sentences about the real links short with 25 servers', () => {
-  const texts = fc
-    .sample(scripts(25), { seed: 1, numRuns: 20 })
-    .flatMap(playEach)
-    .map(({ text = '' }) => text);
+it('keeps the sentences about the real links short with 25 servers', async () => {
+  const texts = (await fc.sample(scripts(25), { seed: 1, numRuns: 20 })).flatMap(playEach).map(({ text = '' }) => text);
   const added = texts.flatMap((text) => text.split(/(?<=\.) /)).filter((text) => /leaving|^That |still/.test(text));
   expect(added.length).toBeGreaterThan(10);
   expect(added.filter((text) => text.length > 135)).toEqual([]);

@@ -1,5 +1,5 @@
 // Explanations go by the network that the engine has: with directions, total loss and the labs' rules.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../scripts/suites.ts';
 import { builtInScenario } from '../../content/builtInScenario.ts';
@@ -60,7 +60,7 @@ const fault = fc.constantFrom(
 );
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
-  it('the engine delivers exactly the messages that are said to get through', suite, () => {
+  it('the engine delivers exactly the messages that are said to get through', suite, async () => {
     const seen = new Set<string>();
     const faults = fc.array(fc.tuple(fault, fc.integer({ min: 1, max: 60 })), { minLength: 2 });
     const property = fc.property(fc.constantFrom('plain', 'labrpc'), faults, (network, lines) => {
@@ -80,6 +80,6 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
         },
       });
     });
-    fc.assert(property, runs);
+    await fc.assert(property, runs);
     expect([...seen].sort()).toEqual(['labrpc cut', 'plain cut', 'plain loss']);
   });

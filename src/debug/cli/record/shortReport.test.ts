@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CodePath, PathLine } from '../../codePaths/codePath.ts';
 import { examineFile } from '../../importers/examine.fixture.ts';
@@ -73,7 +73,7 @@ it.each([
   expect(text.filter((line) => line.includes(' | '))).toHaveLength(lines);
 });
 
-it('shows every value of a condition', () => {
+it('shows every value of a condition', async () => {
   const names = fc.array(fc.stringMatching(/^[a-z]{1,40}$/), { maxLength: 10 });
   const property = fc.property(names, (list) => {
     const reads = list.map((name, i) => ({ name, value: `${i}` }));
@@ -82,7 +82,7 @@ it('shows every value of a condition', () => {
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120);
     for (const { name, value } of reads) expect(lines.join(' ').replaceAll(/ +/g, ' ')).toContain(`${name} = ${value}`);
   });
-  fc.assert(property, { seed: 1, numRuns: 50 });
+  await fc.assert(property, { seed: 1, numRuns: 50 });
 });
 
 it('gives no listing to a rule that doesn’t explain the failure', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { propertySuites } from '../../../../scripts/suites.ts';
 import { TEST_TABS } from '../areas.ts';
@@ -289,7 +289,7 @@ describe('a file of saved work', () => {
           expect(copies).toContainEqual({ of: 'draft', text: file.draft });
         expect(workToImport(here, here)).toMatchObject({ draft: null, copies: [] });
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     });
 });
 

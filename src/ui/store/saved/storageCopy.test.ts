@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it, vi } from 'vitest';
 import { propertySuites } from '../../../../scripts/suites.ts';
 import { RELEASE_1_0, VERSION_1 } from './releases.fixture.ts';
@@ -141,7 +141,7 @@ for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 3000 })) {
       fc.constantFrom('settle', 'switch tabs', 'reopen', 'clear', 'clear unnoticed', 'clear during a restore'),
       fc.constantFrom('clear', 'clear, and the other tab restores'),
     );
-    const property = fc.asyncProperty(fc.array(event, { maxLength: 40, size: 'max' }), fc.nat(5), async (events, n) => {
+    const property = fc.property(fc.array(event, { maxLength: 40, size: 'max' }), fc.nat(5), async (events, n) => {
       const browser = origin(RELEASE_1_0.localStorage);
       const uncleared = fakeStorage(new Map(browser.local));
       let [tab, other] = [await browser.open(), await browser.open()];
@@ -182,7 +182,7 @@ for (const [runs, suite] of propertySuites({ seed: 144, numRuns: 3000 })) {
   it('a visit that can’t read the copy leaves it alone, and its work is added later', suite, async () => {
     const writes = fc.array(write, { maxLength: 12, size: 'max' });
     const database = fc.constantFrom('refused', 'silent', '1.2.5');
-    const property = fc.asyncProperty(writes, writes, database, async (earlier, later, state) => {
+    const property = fc.property(writes, writes, database, async (earlier, later, state) => {
       const browser = origin();
       const first = await browser.open();
       inTab(first, () => earlier.forEach(perform));

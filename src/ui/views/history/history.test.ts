@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../../scripts/suites.ts';
 import { listOf } from '../../../model/base/list.ts';
@@ -70,8 +70,8 @@ const histories = fc
 
 describe('the picture of a history', () => {
   for (const [runs, suite] of propertySuites({ seed: 5, numRuns: 200 }))
-    it('keeps calls and answers in their order along the axis, whatever it stretches', suite, () => {
-      fc.assert(
+    it('keeps calls and answers in their order along the axis, whatever it stretches', suite, async () => {
+      await fc.assert(
         fc.property(histories, (history) => {
           const { bars } = layoutHistory(history);
           history.forEach((a, i) => {
@@ -96,8 +96,8 @@ describe('the picture of a history', () => {
     });
 
   for (const [runs, suite] of propertySuites({ seed: 6, numRuns: 200 }))
-    it('gives every bar room for its text, and no two bars of a lane the same place', suite, () => {
-      fc.assert(
+    it('gives every bar room for its text, and no two bars of a lane the same place', suite, async () => {
+      await fc.assert(
         fc.property(histories, (history) => {
           const { bars, lanes, width } = layoutHistory(history);
           const last = lanes.map(() => -1);
@@ -113,8 +113,8 @@ describe('the picture of a history', () => {
     });
 
   for (const [runs, suite] of propertySuites({ seed: 7, numRuns: 200 }))
-    it('leaves what is drawn where it is when more happens', suite, () => {
-      fc.assert(
+    it('leaves what is drawn where it is when more happens', suite, async () => {
+      await fc.assert(
         fc.property(histories, fc.nat(40), (history, step) => {
           const then = history
             .filter(({ calledStep }) => calledStep <= step)
@@ -131,8 +131,8 @@ describe('the picture of a history', () => {
       );
     });
 
-  it('draws exactly the bars that are in sight', () => {
-    fc.assert(
+  it('draws exactly the bars that are in sight', async () => {
+    await fc.assert(
       fc.property(histories, fc.nat(3000), fc.nat(800), (history, from, wide) => {
         const layout = layoutHistory(history);
         const expected = layout.bars.filter(({ x, end }) => end >= from && x <= from + wide);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listOf, toArray } from '../../../model/base/list.ts';
 import { DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
@@ -58,9 +58,9 @@ describe('a row', () => {
     });
   });
 
-  it('windowed is the whole row filtered', () => {
+  it('windowed is the whole row filtered', async () => {
     const whole = server('n1', { log: logOf(...Array.from({ length: 120 }, (_, i) => 1 + (i >> 5))), commitIndex: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 130 }), fc.integer({ min: 0, max: 40 }), (first, more) => {
         const columns = { first, last: first + more };
         const expected = logCells(whole, indexesIn({ first: 1, last: 200 })).filter(

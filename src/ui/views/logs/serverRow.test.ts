@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG, longUnless } from '../../../../scripts/suites.ts';
 import { advanceRun } from '../../../engine/timeline/advance.ts';
@@ -142,9 +142,9 @@ it.each([390, 997])(
   },
 );
 
-it('a snapshot’s text fits its box, whatever the keys and values', () => {
+it('a snapshot’s text fits its box, whatever the keys and values', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', ' ', '"', '色', '😀', '\n'), maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(word, word), fc.integer({ min: 0, max: 70 }), (data, room) => {
       const text = fittingPairs(data, room).join('  ');
       expect(lettersOf(text)).toBeLessThanOrEqual(room + 1e-9);

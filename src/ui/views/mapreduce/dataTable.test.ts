@@ -1,5 +1,5 @@
 // What a job's table shows is true of the job's input, files and attempts.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../../../scripts/suites.ts';
 import { followKey } from '../../../engine/timeline/followKey.ts';
@@ -31,9 +31,9 @@ function mapsOf({ place: { world } }: Timeline) {
   return { table, maps: taskSummaries(world, table, countJobFiles(world), 'map', world.now) };
 }
 
-it('lists the records that were written to a file, and counts the rest', () => {
+it('lists the records that were written to a file, and counts the rest', async () => {
   const text = fc.constantFrom('', 'a', 'a b', 'a\tb', 'a\nb', '\\n', '鲸');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.record({ key: text, value: text })), fc.nat(12), (records, limit) => {
       const written = file('mr-out-0', records.map(({ key, value }) => formatRecord(key, value)).join(''));
       expect(listRecords(written, limit)).toEqual({
@@ -113,10 +113,10 @@ const randomJob = fc.record({
   rows: fc.nat(3),
 });
 
-function checkRandomJobs(numRuns: number): void {
+async function checkRandomJobs(numRuns: number): Promise<void> {
   let repeated = 0;
   // Workers exit while their coordinator is away, so they are restarted too.
-  fc.assert(
+  await fc.assert(
     fc.property(randomJob, ({ name, lines, fault, at, from, rows }) => {
       const input = [...lines.map((words) => words.join(' ')), 'the http://a.b'].join('\\n');
       const timeline = runOf(

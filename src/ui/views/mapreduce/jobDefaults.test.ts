@@ -1,5 +1,5 @@
 // With the form's defaults, only a fault makes the coordinator give up on a task, and then it does so soon.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byBreadth, LONG } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
@@ -55,10 +55,10 @@ const randomText = (maxChars: number) =>
       chars: fc.constantFrom(0, 300, 4000, 11_000, 19_000, 30_000, 100_000).filter((chars) => chars <= maxChars),
       lineWords: fc.constantFrom(1, 3, 12, 200, 5000),
       name: fc.constantFrom('a.txt', `${'long '.repeat(11)}.txt`),
-      draws: fc.infiniteStream(fc.noBias(fc.nat())),
+      draws: fc.iterator(fc.noBias(fc.nat())),
     })
     .map(({ words, rareWords, chars, lineWords, name, draws }) => {
-      const draw = (below: number): number => draws.next().value % below;
+      const draw = (below: number): number => draws.next().value! % below;
       const rare = () => [...`${draw(rareWords)}`].map((digit) => 'abcdefghij'[+digit]).join('');
       const word = () => (rareWords > 0 && draw(2) ? rare() : words[draw(words.length)]);
       let text = '';
@@ -69,7 +69,7 @@ const randomText = (maxChars: number) =>
 
 const checkRandomTexts = (name: JobDraft['name'], maxChars: number, numRuns: number) =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       randomText(maxChars),
       fc.constantFrom<JobDraft['coordinator']>('pull', 'push', 'replicated'),
       fc.nat(1000),

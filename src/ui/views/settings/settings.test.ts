@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runningSetup } from '../../../model/scenario/runningSetup.ts';
 import { BUG_IDS, DEFAULT_SETUP, type Setup } from '../../../model/scenario/setup.ts';
@@ -18,8 +18,8 @@ const errors = (change: Partial<ReturnType<typeof settingsDraftOf>>) => {
 };
 
 describe('settings as they are typed', () => {
-  it('give back the setup they were made from', () => {
-    fc.assert(
+  it('give back the setup they were made from', async () => {
+    await fc.assert(
       fc.property(setupArbitrary, (setup) => {
         expect(parseSettingsDraft(settingsDraftOf(setup))).toEqual({ ok: true, setup });
       }),

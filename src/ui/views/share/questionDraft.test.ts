@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../../scripts/suites.ts';
 import { encodeLink } from '../../../links/link.ts';
@@ -179,7 +179,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 60 }))
       n: fc.nat(2),
       looks: fc.boolean(),
     });
-    const property = fc.asyncProperty(fc.array(move, { minLength: 12, maxLength: 20 }), async (moves) => {
+    const property = fc.property(fc.array(move, { minLength: 12, maxLength: 20 }), async (moves) => {
       clearStorage();
       let tab = await tabWith(BARE);
       const runText = () => tab.text().replace(/\s+/g, ' ').trim();

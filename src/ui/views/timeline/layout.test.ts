@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { milestonesOf } from '../../../engine/timeline/milestones.ts';
 import type { Event } from '../../../model/event.ts';
@@ -125,9 +125,9 @@ describe('the window', () => {
     expect(rulerMarks({ from: 0, to: 60_000 }, 600).map((mark) => mark.text)).toEqual(['0', '20', '40', '60']);
   });
 
-  it('keeps marks a label and a millisecond apart', () => {
+  it('keeps marks a label and a millisecond apart', async () => {
     const size = fc.integer({ min: 360, max: 6000 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(100_000), fc.integer({ min: 20, max: 500_000 }), size, (from, span, width) => {
         const marks = rulerMarks({ from, to: from + span }, width, 110);
         expect(marks).not.toEqual([]);

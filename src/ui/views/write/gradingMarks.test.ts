@@ -1,6 +1,6 @@
 // The lesson editor shows how a lesson will be graded, and the grader agrees with it.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG, propertySuites } from '../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../content/books/books.ts';
@@ -116,7 +116,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 60 }))
   it(
     `on ${runs.numRuns} random goals, the grader accepts the move named, and the selector ends the warning`,
     suite,
-    () => {
+    async () => {
       const property = fc.property(someServers, someServers, reaches, (down, targets, reach) => {
         const lesson = (solution: string) =>
           reviewed(`${S}; crash ${down}; call c1 put x 1; goal Go. { reach ${reach}; hint Click.; solve ${solution} }`);
@@ -130,7 +130,7 @@ for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 60 }))
         if (flaw.code === 'click-refused' && flaw.solution)
           expect(lesson(printCommand(flaw.solution)).verdict.tone).toBe('passed');
       });
-      fc.assert(property, runs);
+      await fc.assert(property, runs);
     },
   );
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertySuites } from '../../../../../scripts/suites.ts';
 import { append, listOf } from '../../../../model/base/list.ts';
@@ -30,8 +30,8 @@ const ROOM = fc.integer({ min: 240, max: 1900 });
 const plainLog = (length: number): ServerNode[] => [server('n1', { log: logOf(...Array(length).fill(1)) })];
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
-  it('columns have each index once, fit, and fold only what looks alike', suite, () => {
-    fc.assert(
+  it('columns have each index once, fit, and fold only what looks alike', suite, async () => {
+    await fc.assert(
       fc.property(SERVERS, ROOM, fc.nat(60), (servers, room, wanted) => {
         const [shape, columns] = [logShape(servers), columnsOf(servers, room, { wanted: [wanted] })];
         const all = indexesIn({ first: 1, last: shape.newest });

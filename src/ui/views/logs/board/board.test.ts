@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { logOf, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
 import { type LogShape, logShape } from '../axis/logShape.ts';
@@ -9,10 +9,10 @@ const shapeOf = (length: number, base = 0): LogShape =>
   logShape([server('n1', { log: { ...logOf(...Array(length).fill(1)), base } })]);
 
 describe('the logs of a lesson', () => {
-  it('fit their room, have every index once, and never fold the most important one', () => {
+  it('fit their room, have every index once, and never fold the most important one', async () => {
     const sizes = fc.record({ width: fc.integer({ min: 378, max: 1400 }), height: fc.integer({ min: 150, max: 900 }) });
     const indexes = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { minLength: 7, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, indexes, fc.boolean(), fc.boolean(), (size, wanted, isAlone, hasTerms) => {
         const { columns, head, spare, data, font } = layoutBoard(size, {
           indexes: wanted.map((index) => ({ index, letters: 1 + (index % 8) })),

@@ -1,5 +1,5 @@
 // At every stop of every lesson and answer, each server's snapshot and the end of its log can be read back from the table.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../../../scripts/suites.ts';
 import { loadJobBook } from '../../../../content/books/books.ts';
@@ -130,7 +130,7 @@ it('the controller’s log shows the join and folds the queries', () => {
   }
 });
 
-it('every part of `show` is drawn, or else warned about', () => {
+it('every part of `show` is drawn, or else warned about', async () => {
   const start = 'raft 1\nnodes 3\ntimeout n1\nawait leader n1\ncall c1 put x 1\nawait answered\n';
   const { world } = stopsOf({ id: '', text: `${start}stop So.` })[0]!;
   const columns: readonly ShownPart[] = [...SHOWN_VARIABLES, 'requests'];
@@ -171,5 +171,5 @@ it('every part of `show` is drawn, or else warned about', () => {
     [[['logs'], ['terms']]],
     [[['history', 'terms', 'messages']]],
   ];
-  fc.assert(property, { seed: 1, numRuns: 80, examples });
+  await fc.assert(property, { seed: 1, numRuns: 80, examples });
 });

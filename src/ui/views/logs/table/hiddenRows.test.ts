@@ -1,5 +1,5 @@
 // Rows that don't fit are counted, and those that the caption names aren't among them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { serversOf } from '../../../../model/world.ts';
 import { stageCaption } from '../../../../wording/captions/stageCaption.ts';
@@ -8,9 +8,9 @@ import { captionServers, hiddenRows, pinnedRows } from './hiddenRows.ts';
 
 it('counts n7 and n9 when n8 is pinned below six rows', () => expect(hiddenRows(9, [7], 0, 7)).toEqual([6, 8]));
 
-it('counts as many rows as don’t fit, and scrolling reaches each', () => {
+it('counts as many rows as don’t fit, and scrolling reaches each', async () => {
   const size = fc.integer({ min: 2, max: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(size, size, fc.array(fc.nat(25)), (a, b, wanted) => {
       const [fitting, rows] = [Math.min(a, b), Math.max(a, b)];
       const servers = Array.from({ length: rows }, (_, i) => ({ id: `n${i}` }));

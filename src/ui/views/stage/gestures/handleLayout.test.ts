@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { boxesOverlap, distanceToBox, lerpPoint } from '../../../figures/geometry.ts';
 import { clerk, server, worldOf } from '../../../tests/sampleWorld.fixture.ts';
@@ -26,7 +26,7 @@ it('offers only what is possible', () => {
   );
 });
 
-it('a handle is on the stage, covers no process, message or pointer, and stays on the way to it', () => {
+it('a handle is on the stage, covers no process, message or pointer, and stays on the way to it', async () => {
   const share = fc.integer({ min: 0, max: 100 }).map((n) => n / 100);
   const stages = fc.tuple(
     fc.integer({ min: 2, max: 15 }),
@@ -34,7 +34,7 @@ it('a handle is on the stage, covers no process, message or pointer, and stays o
     fc.integer({ min: 220, max: 600 }),
   );
   let placed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       stages,
       fc.constantFrom(NODE, LINK),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distance, pointOnCubic } from '../../../figures/geometry.ts';
 import { messageCurve } from '../layout/curves.ts';
@@ -36,8 +36,8 @@ describe('the stage of a job', () => {
     expect(middles[1]).toBeCloseTo((w1.x + right(w3)) / 2);
   });
 
-  it('lets nothing overlap or leave the stage, from no worker to 60', () => {
-    fc.assert(
+  it('lets nothing overlap or leave the stage, from no worker to 60', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 60 }),
         fc.integer({ min: 360, max: 2200 }),

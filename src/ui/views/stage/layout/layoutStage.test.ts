@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../../../scripts/suites.ts';
 import { idsOfKind, processesOf, serverIds } from '../../../../model/scenario/processes.ts';
@@ -45,8 +45,8 @@ describe('the ring', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
-    it('keeps every server within the stage and apart from the others, from one server to 25', suite, () => {
-      fc.assert(
+    it('keeps every server within the stage and apart from the others, from one server to 25', suite, async () => {
+      await fc.assert(
         fc.property(
           fc.integer({ min: 1, max: 25 }),
           fc.integer({ min: 0, max: 20 }),
@@ -317,9 +317,9 @@ describe('the way of a message', () => {
 });
 
 for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 100 }))
-  it('keeps the clients clear of the servers', suite, () => {
+  it('keeps the clients clear of the servers', suite, async () => {
     const between = (min: number, max: number) => fc.integer({ min, max });
-    fc.assert(
+    await fc.assert(
       fc.property(
         between(2, 9),
         between(1, 20),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../../../scripts/suites.ts';
 import type { Envelope } from '../../../../model/network/message.ts';
@@ -49,13 +49,13 @@ function scene(servers: number, clerks: number, [width, height]: readonly [numbe
 
 describe('the words beside messages', () => {
   for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 300 }))
-    it('cover no name, no card and no other words, and are nearest to their own message', suite, () => {
+    it('cover no name, no card and no other words, and are nearest to their own message', suite, async () => {
       const sizes = [
         [940, 366],
         [1130, 420],
         [700, 366],
       ] as const;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.integer({ min: 1, max: 9 }),
           fc.integer({ min: 0, max: 4 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runTrial } from '../../../../engine/trials/trial.ts';
 import { listOf } from '../../../../model/base/list.ts';
@@ -128,9 +128,9 @@ it.each([
   expect(fitValue(value, { width, height, min: 12, max: 20 }).lines).toEqual(lines);
 });
 
-it('a server never shows only a digit', () => {
+it('a server never shows only a digit', async () => {
   const key = fc.option(fc.stringMatching(/^[a-z]{1,12}$/));
-  fc.assert(
+  await fc.assert(
     fc.property(key, fc.nat(9), fc.integer({ min: 5, max: 70 }), fc.nat(40), (key, digit, width, height) => {
       const fitted = fitServerData({ key, value: `${digit}` }, { width, height, min: 12, max: 20 });
       expect(fitted?.lines.join('') ?? '').not.toMatch(/^\d$/);
@@ -139,9 +139,9 @@ it('a server never shows only a digit', () => {
   );
 });
 
-it('a value in a server keeps its beginning, or its end after an append', () => {
+it('a value in a server keeps its beginning, or its end after an append', async () => {
   const value = fc.stringMatching(/^[a-z][a-z0-9]{0,30}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(value, fc.integer({ min: 30, max: 70 }), fc.integer({ min: 15, max: 40 }), (text, width, height) => {
       const shown = (isAppended: boolean) =>
         fitValue(text, { width, height, min: 12, max: 20 }, isAppended).lines.join('');

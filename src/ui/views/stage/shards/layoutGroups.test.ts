@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySuites } from '../../../../../scripts/suites.ts';
 import { groupIds, idsOfKind, memberIds, processesOf } from '../../../../model/scenario/processes.ts';
@@ -40,7 +40,7 @@ const STAGES = fc
   });
 
 function checkStages(runs: fc.Parameters<[Stage]>, check: (stage: Stage) => unknown) {
-  fc.assert(
+  return fc.assert(
     // One expectation for each stage: it is their number that would make this test slow.
     fc.property(STAGES, (stage) => {
       expect(check(stage)).toEqual([]);
@@ -57,8 +57,8 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
   describe('the panels of a sharded store', suite, () => {
     const onEvery = (check: (stage: Stage) => unknown) => checkStages(runs, check);
 
-    it('are one for each group and one for the shard controller, and lie apart within the stage', () => {
-      onEvery((stage) => {
+    it('are one for each group and one for the shard controller, and lie apart within the stage', async () => {
+      await onEvery((stage) => {
         const panels = panelsOf(stage);
         const { width, height } = stage.size;
         const over = panels.filter(
@@ -69,8 +69,8 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
       });
     });
 
-    it('bear their own servers, apart from one another and from their shards', () => {
-      onEvery(({ servers, rings }) => {
+    it('bear their own servers, apart from one another and from their shards', async () => {
+      await onEvery(({ servers, rings }) => {
         const touching = servers.filter((a, i) =>
           servers.slice(i + 1).some((b) => distance(a.centre, b.centre) < 1.4 * a.radius),
         );
@@ -97,14 +97,14 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
       expect(phone.radius).toBeGreaterThanOrEqual(15);
     });
 
-    it('cover no card', () => {
-      onEvery((stage) => {
+    it('cover no card', async () => {
+      await onEvery((stage) => {
         return panelsOf(stage).filter(({ box }) => stage.cards.some((other) => meets(box, other)));
       });
     });
 
-    it('have their shelves within them', () => {
-      onEvery((stage) =>
+    it('have their shelves within them', async () => {
+      await onEvery((stage) =>
         panelsOf(stage).filter(
           ({ box, shelf }) =>
             shelf.x < box.x || shelf.x + shelf.width > box.x + box.width || shelf.y + shelf.height > box.y + box.height,
@@ -116,8 +116,8 @@ for (const [runs, suite] of propertySuites({ seed: 3, numRuns: 300 }))
 describe('a shelf', () => {
   const shelf = { x: 10, y: 20, width: 160, height: 20 };
 
-  it('holds as many squares as there are shards, within its bounds and apart', () => {
-    fc.assert(
+  it('holds as many squares as there are shards, within its bounds and apart', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: SETUP_OPTIONS.shards.bounds[1] }),
         fc.integer({ min: 50, max: 400 }),
@@ -151,8 +151,8 @@ describe('the line on which servers stand', () => {
   });
 
   for (const [runs, suite] of propertySuites({ seed: 5, numRuns: 40 }))
-    it('leaves its panel nowhere', suite, () => {
-      fc.assert(
+    it('leaves its panel nowhere', suite, async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 9 }), fc.integer({ min: 2, max: 7 }), (groups, each) => {
           for (const { panel, ids, centre: middle, ry } of storeOf(Math.min(groups, 7), each, 2, 1200, 420).rings) {
             const lowest = ids.length % 2 === 1 ? ry * Math.cos(Math.PI / ids.length) : ry;

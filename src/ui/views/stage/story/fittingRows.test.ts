@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fittingRows, type MeasuredRow } from './fittingRows.ts';
 
@@ -14,13 +14,13 @@ it.each([
   expect(fittingRows(rows, { major, minor }).map(({ i }) => i)).toEqual(kept);
 });
 
-it('keeps all rows if they fit, else only what fits, and always the newest major one', () => {
+it('keeps all rows if they fit, else only what fits, and always the newest major one', async () => {
   const row = fc.record({
     height: fc.integer({ min: 24, max: 80 }),
     rank: fc.constantFrom('major', 'minor', 'future'),
   });
   const total = (rows: readonly MeasuredRow[]) => rows.reduce((sum, { height }) => sum + height, 0);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, { minLength: 1 }), fc.nat(400), (rows, room) => {
       const kept = fittingRows(rows, { major: room, minor: room });
       if (total(rows) <= room) expect(kept).toEqual(rows);
