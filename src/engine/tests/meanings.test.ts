@@ -436,7 +436,7 @@ const missedRepairs = (lines: string) =>
     return { named: remarks.flatMap(({ remark }) => ('nodes' in remark ? remark.nodes : [])), down };
   });
 
-it.each(['crash n1, n2 / pause n3 / restart n3', 'crash n1, n2, n3, n4 / restart minority'])(
+it.each(['crash n1 / pause leader / restart leader', 'crash n1, n2, n3, n4 / restart minority'])(
   'makes no remark on a repair that has met a fault: %s',
   (lines) => expect(missedRepairs(lines).flatMap(({ named }) => named)).toEqual([]),
 );
