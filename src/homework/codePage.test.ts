@@ -55,17 +55,16 @@ it.each([
   });
 });
 
-it.each(['Éa Ló', 'Lê Hà'])('finds the short name %s by its id and what is readable', (name) => {
-  const moodle = `Identifier,Full name,Group,Grade,Maximum grade\nP 11,${name},Red,,10\nP 12,Åsa Ö,Blue,,10\n`;
-  const grades = [11, 12].map((id) => fill(moodle, 'windows-1252', [moodleFile(name, id)]).grades.join());
-  expect(grades).toEqual(['1,', ',']);
+it.each([
+  ['Lê Hà', 'Lã Hò', 'windows-1252'],
+  ['王伟 Wang', '王芳 Wang', 'gbk'],
+  ['王伟 Wei', 'Wei', 'gbk'],
+  ['王伟 Wei', '李娜 Wei', 'windows-1252'],
+] as const)('can’t tell %s from a stranger %s in %s', (name, stranger, encoding) => {
+  const moodle = `Identifier,Full name,Group,Grade,Maximum grade\nP 11,${name},Red,,10\n`;
+  expect(fill(moodle, encoding, [moodleFile(stranger, 11)])).toEqual({ grades: [''], notes: [ADVICE] });
   const canvas = `Student,ID,Votes (1)\nPoints Possible,,10\n${name},11,\n`;
-  expect(fill(canvas, 'windows-1252', [{ file: 'x_11_9_a', name }]).grades).toEqual(['1']);
-});
-
-it('gives no grade by the id alone if no letter of the name is readable', () => {
-  const sheet = 'Identifier,Full name,Group,Grade,Maximum grade\nP 11,王伟,Red,,10\nP 12,Al B,Blue,,10\n';
-  expect(fill(sheet, 'gbk', [moodleFile('李娜', 11)])).toEqual({ grades: ['', ''], notes: [ADVICE] });
+  expect(fill(canvas, encoding, [{ file: 'x_11_9_a', name: stranger }])).toEqual({ grades: [''], notes: [ADVICE] });
 });
 
 it('advises on a Chinese name in GBK', () => {
@@ -184,7 +183,7 @@ it('gives each row the grade that it has in UTF-8, or none and advice', async ()
     for (const [i, file] of files.entries()) {
       const right = fill(text, 'utf-8', [file]);
       const letters = asciiLetters(names[i]!);
-      const isUnique = letters.length >= 1 && names.filter((name) => asciiLetters(name) === letters).length === 1;
+      const isUnique = letters.length >= 3 && names.filter((name) => asciiLetters(name) === letters).length === 1;
       const isOwnFile = kind !== 'Moodle by groups' && (students[i]!.otherRow ?? i) === i;
       if (isUnique && isOwnFile && (isCanvas || !students[i]!.isLocked)) expect(right.grades[i]).toBe('1');
       for (const encoding of ['windows-1252', 'windows-1250', 'gbk'] as const) {

@@ -31,7 +31,8 @@ export function mayBeSame(cell: string, text: string): boolean {
   return read(cell).some((letters) => read(text).includes(letters));
 }
 
-/** Whether any letter of a name is readable in a code page. Without one, only the id would speak for a row. */
-export const hasAsciiLetter = (name: string): boolean => asciiLetters(name) !== '';
+/** Whether enough of a name is readable to tell a student by it: three letters, and some of each word but an initial. */
+export const isLegibleName = (name: string): boolean =>
+  asciiLetters(name).length >= 3 && name.split(/[ ,-]/).every((word) => word.length < 2 || asciiLetters(word) !== '');
 
 export const saveAsUtf8Text = (): string => t`Save the sheet as “CSV UTF-8”, so that all its letters can be read.`;
