@@ -5,13 +5,23 @@ import { findLogDifference, findLoneLog } from '../../model/raft/logDifference.t
 import { findNewLeader, findOldLeader } from '../../model/raft/oldLeader.ts';
 import type { Command } from '../../model/scenario/command.ts';
 import { nextStatement } from '../../model/scenario/director.ts';
+import type { Condition } from '../../model/scenario/scenario.ts';
 import { mentions } from '../../model/scenario/walkScript.ts';
 import { serversOf, type World } from '../../model/world.ts';
+import { evaluateCondition } from '../world/conditions.ts';
+
+const CORRECTED_PHRASES = ['old leader', 'new leader', 'logs agree'];
+
+/** Whether a condition is false, and was so in engine 10. */
+const isUnmetInBoth = (world: World, condition: Condition): boolean =>
+  !CORRECTED_PHRASES.some((phrase) => mentions(condition, phrase)) && !evaluateCondition(world, condition).holds;
 
 /** Returns the command or the conditions that steer the step from `before` to `world`. An `expect` doesn't. */
 function findSteeringLine(before: World, world: World): object | undefined {
   const { action } = nextStatement(before.director, before.script) ?? {};
-  if (action?.do === 'await' || action?.do === 'goal') return action;
+  if (action?.do === 'await') return action;
+  if (action?.do === 'goal')
+    return action.reach.some((condition) => isUnmetInBoth(world, condition)) ? undefined : action.reach;
   if (world.director === before.director) return undefined;
   if (action?.do === 'reveal') return before.director.stop?.action;
   if (action?.do === 'if') return action.condition;
