@@ -8,7 +8,7 @@ import { buildQuiz, chapterQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
 import { withLineFeeds } from '../files/lineFeeds.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
-import { migrateLesson } from '../links/migration.ts';
+import { migrateAnswered, migrateLesson } from '../links/migration.ts';
 import { namedQuiz } from '../links/namedQuiz.ts';
 import { formerRevision, lessonRevision } from '../links/studentLink.ts';
 import { needsMigration } from '../model/base/version.ts';
@@ -60,9 +60,10 @@ export function builtInAssignment(id: string): Assignment | null {
 }
 
 /** Returns a lecturer's lesson, or null if it has errors. Students of earlier releases have seen its migrated version. */
-export function ownAssignment(text: string): Extract<Assignment, { kind: 'lesson' }> | null {
+export function ownAssignment(written: string): Extract<Assignment, { kind: 'lesson' }> | null {
+  const text = migrateAnswered(withLineFeeds(written));
   const read = parse(text);
-  const migrated = migrateLesson(read.ok ? (read.scenario.source ?? text) : withLineFeeds(text));
+  const migrated = migrateLesson(read.ok ? (read.scenario.source ?? text) : text);
   const earlier = read.ok && migrated === read.scenario.source ? read : parse(migrated);
   if (!earlier.ok) return read.ok ? { kind: 'lesson', scenario: read.scenario } : null;
   if (!read.ok || earlier === read) return { kind: 'lesson', scenario: earlier.scenario };

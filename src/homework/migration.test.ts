@@ -8,9 +8,10 @@ import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
 import { buildQuiz } from '../content/lessons/quiz.ts';
 import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
 import { runTrial } from '../engine/trials/trial.ts';
+import { DEFAULT_LINK_VIEW } from '../links/link.ts';
 import { LINKED_TEXTS } from '../links/linkedTexts.ts';
-import { migrateLesson } from '../links/migration.ts';
-import { textRevision } from '../links/studentLink.ts';
+import { migrateLesson, migrateLink } from '../links/migration.ts';
+import { lessonRevision, textRevision } from '../links/studentLink.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import { withoutComments } from '../scenario/sourceText.ts';
 import { ownAssignment } from './assignment.ts';
@@ -142,6 +143,31 @@ it.each([
   }
   expect(found.size).toBe(2);
 });
+
+it.each([
+  ['reach n1.role = down\n  reach new leader', false],
+  ['reach new leader\n  reach leader != n1', false],
+  ['reach n1.role = down', false],
+  ['reach new leader\n  reach n2.role != down', true],
+])('with the goal “%s”, a file of engine 10 is flagged: %s', async (reach, isFlagged) => {
+  const lesson = `${lessonAfter('timeout n1 / await leader')}goal Go. {\n  ${reach}\n  solve crash n1\n}\n`;
+  const [student] = (await gradeOne(lesson, lesson, 10, 1, ['@1000 crash n1'])).students;
+  expect(student).toMatchObject({ score: 2, mayDiffer: isFlagged });
+});
+
+it.each([9, 10])(
+  'grades the files of engine %i for a lesson that asks whether a server was answered',
+  async (version) => {
+    const text = lessonAfter('await leader / await answered n1');
+    const stored = { engine: version, preset: null, text, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
+    const opened = migrateLink(stored).text;
+    // A student who opens the link today hands in the same homework.
+    expect(lessonRevision(builtInScenario(opened))).toBe(textRevision(text));
+    for (const lesson of [text, opened, withoutComments(opened)])
+      expect(await scoreOf(lesson, text, version, 1)).toBe(1);
+    expect(await scoreOf(opened.replace('Ready?', 'Set?'), text, version, 1)).toContain('another version');
+  },
+);
 
 it('flags an answer from engine 10 in a later file', async () => {
   const lesson = lessonAfter('wait 5 / let a = any server / let b = any server');

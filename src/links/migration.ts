@@ -26,19 +26,32 @@ import { WAS_COMMENT } from '../scenario/sentLength.ts';
 import { applyEdits, type Edit, withoutComments } from '../scenario/sourceText.ts';
 import { hasInexactLine, INEXACT_LINE, listVariables, textBefore, type Variables } from './formerRun.ts';
 import { type Link, textOfLink } from './link.ts';
-import { formerRevision, textRevision, withFormerRevision } from './studentLink.ts';
+import { formerRevision, textRevision, withFormerRevision, withKeptRevision } from './studentLink.ts';
 
 /** The link must have gone through `upgradeLink`. No built-in text needs a rewrite, so a preset keeps its id. */
 export function migrateLink(stored: Link): Link {
   const mayNameServers = stored.preset === null && stored.engine >= FIRST_ENGINE && stored.engine <= LAST_FAULTY_ENGINE;
-  const link = mayNameServers ? { ...stored, text: withoutAnsweredServers(stored.text) } : stored;
+  const link = mayNameServers ? { ...stored, text: migrateAnswered(stored.text) } : stored;
   if (!needsMigration(link.engine) || link.text === '') return link;
   if (link.preset === null) return { ...link, text: migrateLesson(link.text) };
   const presetLines = textOfLink({ ...link, text: '' }).split('\n').length;
   return { ...link, text: migrateText(textOfLink(link)).split('\n').slice(presetLines).join('\n') };
 }
 
-/** `answered n1` was always true. It's an error since engine 11, which would keep the whole link from opening. */
+/**
+ * Rewrites `answered n1`, which was always true. It's an error since engine 11, which would keep the whole text from
+ * opening. A lesson stays the same homework.
+ */
+export function migrateAnswered(text: string): string {
+  const migrated = withoutAnsweredServers(text);
+  const read = migrated === text ? null : parse(migrated);
+  if (!read?.ok || countStops(read.scenario.script) === 0) return migrated;
+  return withKeptRevision(read.scenario, unparsedRevision(text));
+}
+
+/** Returns the revision of a lesson that has a line which is an error today. */
+const unparsedRevision = (text: string): string => textRevision(text.split(/^\s*by\s+hand\b/im)[0] ?? '');
+
 function withoutAnsweredServers(text: string): string {
   if (!/answered/i.test(text)) return text;
   const edits = listPhrases(text).flatMap((phrase): Edit[] => {
@@ -57,10 +70,7 @@ export function migrateLesson(text: string): string {
   const read = migrated === text ? null : parse(migrated);
   if (!read?.ok || countStops(read.scenario.script) === 0) return migrated;
   const original = parse(text);
-  // A line of the original may be an error today.
-  const former = original.ok
-    ? formerRevision(original.scenario)
-    : textRevision(text.split(/^\s*by\s+hand\b/im)[0] ?? '');
+  const former = original.ok ? formerRevision(original.scenario) : unparsedRevision(text);
   const marked = withFormerRevision(read.scenario, former).source ?? migrated;
   return hasInexactLine(text) ? `${marked.trimEnd()}\n${INEXACT_LINE}\n` : marked;
 }

@@ -38,6 +38,9 @@ interface Revisions {
 /** The mark of a lesson whose text was rewritten. It names both revisions, so that it stops counting after an edit. */
 const REVISION_MARKS = /^# raft-playground: revision ([\w-]{4}) was ([\w-]{4})$/gm;
 
+/** The mark of a rewritten lesson that runs as its original did, and so keeps that revision until it's edited. */
+const KEPT_REVISION_MARKS = /^# raft-playground: revision ([\w-]{4}) is ([\w-]{4})$/gm;
+
 /** They cost two parses, and the page asks for them at every stop. */
 const knownRevisions = new WeakMap<Scenario, Revisions>();
 
@@ -45,9 +48,12 @@ function findRevisions(scenario: Scenario): Revisions {
   const known = knownRevisions.get(scenario);
   if (known) return known;
   const text = scenarioSourceText(withoutLinesByHand(scenario));
-  const now = textRevision(withoutComments(text));
-  const mark = [...text.matchAll(REVISION_MARKS)].findLast(([, revision]) => revision === now);
-  const revisions = { now, former: mark?.[2] ?? textRevision(text) };
+  const findMarked = (marks: RegExp, revision: string): string | undefined =>
+    [...text.matchAll(marks)].findLast(([, named]) => named === revision)?.[2];
+  const written = textRevision(withoutComments(text));
+  const kept = findMarked(KEPT_REVISION_MARKS, written);
+  const now = kept ?? written;
+  const revisions = { now, former: findMarked(REVISION_MARKS, now) ?? kept ?? textRevision(text) };
   knownRevisions.set(scenario, revisions);
   return revisions;
 }
@@ -70,6 +76,10 @@ export function withFormerRevision(lesson: Scenario, former: string): Scenario {
   const mark = `# raft-playground: revision ${lessonRevision(lesson)} was ${former}`;
   return { ...lesson, source: `${lesson.source?.trimEnd()}\n${mark}\n` };
 }
+
+/** Returns the text of a rewritten lesson, with the mark that gives it the revision of its original. */
+export const withKeptRevision = (lesson: Scenario, revision: string): string =>
+  `${lesson.source?.trimEnd()}\n# raft-playground: revision ${lessonRevision(lesson)} is ${revision}\n`;
 
 /** Returns a lesson as its readers get it. It's the same homework. */
 export function withoutAuthorsComments(lesson: Scenario): Scenario {
