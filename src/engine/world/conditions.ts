@@ -57,10 +57,10 @@ export function evaluateCondition(world: World, condition: Condition): Condition
     case 'new leader':
       return judgeNewLeader(world, scope);
     case 'logs agree': {
-      const lone = findLoneLog(world);
-      if (lone) return conditionUnmet({ code: 'too-few-logs', ...lone });
       const difference = findLogDifference(world);
-      return difference ? conditionUnmet({ code: 'logs-differ', ...difference }) : CONDITION_MET;
+      if (difference) return conditionUnmet({ code: 'logs-differ', ...difference });
+      const lone = findLoneLog(world);
+      return lone ? conditionUnmet({ code: 'too-few-logs', ...lone }) : CONDITION_MET;
     }
     case 'not':
       return judgeOpposite(world, scope, condition.condition);
@@ -155,7 +155,9 @@ export function evaluateCondition(world: World, condition: Condition): Condition
 
 /** Judges `not condition`. An answer that only seems stale, because a later request is still open, is named as such. */
 function judgeOpposite(world: World, scope: SelectorScope, condition: Condition): ConditionResult {
-  if (!evaluateCondition(world, condition).holds) return CONDITION_MET;
+  const result = evaluateCondition(world, condition);
+  // Logs that can't be compared neither agree nor differ.
+  if (!result.holds) return result.mismatch.code === 'too-few-logs' ? result : CONDITION_MET;
   const clients =
     condition.kind === 'answer' && !isDraw(condition.clerk) ? resolveSelector(scope, condition.clerk) : [];
   const open = clients.map((client) => findOpenRequest(world, client)).find(Boolean);
