@@ -55,22 +55,27 @@ export function judgePassedCheck(condition: Condition, before: World, world: Wor
   }
 }
 
-/** Without a hit, `new leader` stays true after the first change, so it doesn't wait for the election of a later command. */
+/**
+ * `new leader` stays true until the next hit, so it doesn't wait for the election of a later command. After a hit, only
+ * `timeout` gets this warning, because a check after a repair may well be about that hit.
+ */
 export function findEarlierElection(
   condition: Condition,
   world: World,
   command?: Aftermath['command'],
 ): Vacuity | null {
-  if (condition.kind !== 'new leader' || world.director.oldLeaders[0]?.isHit || command?.at !== world.now) return null;
+  if (condition.kind !== 'new leader' || command?.at !== world.now) return null;
+  if (world.director.oldLeaders[0]?.isHit && command.command.type !== 'timeout') return null;
   return { code: 'earlier-election', commandLine: command.line };
 }
 
 /** A request that has reached no log after this time may have been kept from it on purpose. */
 const JUST_CALLED_MS = 100;
 
-const countEntries = (world: World): number => serversOf(world).reduce((sum, { raft }) => sum + lastIndex(raft.log), 0);
+/** A request enters a leader's log first. The others may still be catching up on earlier entries. */
+const countEntries = (world: World): number => leadersOf(world).reduce((sum, { raft }) => sum + lastIndex(raft.log), 0);
 
-/** A `call` line has just sent a request for the log, and no log has grown since. */
+/** A `call` line has just sent a request for the log, and no leader's log has grown since. */
 function findRequestInNoLog(world: World, { lineSteps, startWorlds }: Calls): Vacuity | null {
   const isJustCalled = ({ id }: ClerkNode): boolean => {
     const start = lineSteps.has(id) ? startWorlds.get(id) : undefined;

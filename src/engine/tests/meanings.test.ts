@@ -252,6 +252,11 @@ describe('the new leader', () => {
     ['await leader / expect leader != old leader', 'no-old-leader'],
     ['await leader / wait 1s / expect not new leader', undefined],
     ['await leader / wait 100 / timeout n3 / await new leader / timeout n4 / await new leader', 'earlier-election'],
+    [
+      'await leader / crash leader / await new leader / wait 1s / timeout any follower / await new leader',
+      'earlier-election',
+    ],
+    ['await leader / crash leader / wait 1s / restart old leader / expect new leader', undefined],
     ['await leader / wait 100 / timeout n3 / await new leader / expect old leader.role = follower', undefined],
   ])('%s passes, with the warning %s', (lines, code) => {
     const scenario = builtInScenario(`raft 1\n${lines.replaceAll(' / ', '\n')}\nend`);
@@ -364,6 +369,22 @@ describe('logs agree', () => {
   it.each(['crash followers', 'pause followers', 'crash all'])('has nothing to compare after %s', (line) =>
     expect(judge(run(line).world, 'logs agree')).toMatchObject({ mismatch: { code: 'too-few-logs' } }),
   );
+
+  it.each([
+    ['crash followers', false],
+    ['crash all', false],
+    [WRITTEN, false],
+    [`disconnect n5 / ${WRITTEN}`, true],
+  ])('after %s, its opposite is %s', (lines, holds) =>
+    expect(judge(run(lines).world, 'not logs agree').holds).toBe(holds),
+  );
+
+  it('gets the warning while the leader’s first entry spreads, too', () => {
+    const { vacuousChecks } = runWatchedTrial(scenarioOf('call c1 put x 1 / await logs agree', 'nodes 3'), {
+      until: null,
+    });
+    expect(vacuousChecks[0]?.vacuity.code).toBe('in-no-log');
+  });
 
   it.each([
     ['call c1 put x 1', '', 'in-no-log'],
