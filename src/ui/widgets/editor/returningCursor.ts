@@ -73,7 +73,8 @@ function onChoice(event: MouseEvent | KeyboardEvent): void {
 /** Shift+Tab leads back from where Escape has put the focus. The usual order would pass some twenty controls. */
 function onShiftTab(press: KeyboardEvent): void {
   const from = document.activeElement;
-  if (press.key !== 'Tab' || !press.shiftKey || !from?.matches('[data-focus-rest]') || !findRunPart(from)) return;
+  // Linux's WebKit gives Shift+Tab no `key`.
+  if (press.code !== 'Tab' || !press.shiftKey || !from?.matches('[data-focus-rest]') || !findRunPart(from)) return;
   const editor = findEditorInSight();
   editor?.focus();
   if (editor) press.preventDefault();
