@@ -29,9 +29,12 @@ export function watchFocus(): void {
   addEventListener('keydown', noteKey, true);
 }
 
-function noteKey({ key }: KeyboardEvent): void {
-  latestKey = key;
-  if (['Tab', 'Enter', 'ArrowUp', 'ArrowDown'].includes(key)) isAfterClick = false;
+/** Linux's WebKit gives Shift+Tab no `key`. */
+export const isTab = ({ code }: KeyboardEvent): boolean => code === 'Tab';
+
+function noteKey(press: KeyboardEvent): void {
+  latestKey = isTab(press) ? 'Tab' : press.key;
+  if (['Tab', 'Enter', 'ArrowUp', 'ArrowDown'].includes(latestKey)) isAfterClick = false;
 }
 
 /** Stays true when Escape closes a menu that a key has opened, and false if a click has opened it. */

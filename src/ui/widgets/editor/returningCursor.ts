@@ -2,7 +2,7 @@
 
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { isBufferingForWidget } from '../../actions/pendingKeys.ts';
-import { mayOpenKeyboard } from '../../browser/focusSource.ts';
+import { isTab, mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { isUsable } from '../../browser/keepFocus.ts';
 import { isFocusOutside } from '../../browser/moveFocus.ts';
 import { findRunPart } from '../../browser/runParts.ts';
@@ -73,8 +73,7 @@ function onChoice(event: MouseEvent | KeyboardEvent): void {
 /** Shift+Tab leads back from where Escape has put the focus. The usual order would pass some twenty controls. */
 function onShiftTab(press: KeyboardEvent): void {
   const from = document.activeElement;
-  // Linux's WebKit gives Shift+Tab no `key`.
-  if (press.code !== 'Tab' || !press.shiftKey || !from?.matches('[data-focus-rest]') || !findRunPart(from)) return;
+  if (!isTab(press) || !press.shiftKey || !from?.matches('[data-focus-rest]') || !findRunPart(from)) return;
   const editor = findEditorInSight();
   editor?.focus();
   if (editor) press.preventDefault();
