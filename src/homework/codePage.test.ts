@@ -45,6 +45,7 @@ it.each([
   ['Lukáš Král', 'windows-1250'],
   ['Jan Sokół', 'windows-1250'],
   ['Łukasz Sokół', 'windows-1252'],
+  ['Anders Å. Berg', 'windows-1252'],
 ] as const)('finds %s in %s, and gives nobody else that grade', (name, encoding) => {
   const groups = `Identifier,Full name,Group,Grade,Maximum grade\nP 11,${name},Red,,10\nP 12,Al B,Blue,,10\n`;
   expect(fill(groups, encoding, [moodleFile(name, 11)])).toEqual({ grades: ['1', ''], notes: [''] });
@@ -58,6 +59,9 @@ it.each([
 it.each([
   ['Lê Hà', 'Lã Hò', 'windows-1252'],
   ['王伟 Wang', '王芳 Wang', 'gbk'],
+  ['王伟Wang', '王芳Wang', 'gbk'],
+  ['朱镕 Wang', '张镕 Wang', 'gbk'],
+  ['王伟2023', '张敏2023', 'gbk'],
   ['王伟 Wei', 'Wei', 'gbk'],
   ['王伟 Wei', '李娜 Wei', 'windows-1252'],
 ] as const)('can’t tell %s from a stranger %s in %s', (name, stranger, encoding) => {

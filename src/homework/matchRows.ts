@@ -4,7 +4,7 @@ import { sentences } from '../wording/text/richText.ts';
 import { type Submitter, submitterOf } from './classFiles.ts';
 import type { GradedStudent } from './grade.ts';
 import type { GradeSheet, GradeSheetStudent } from './gradeSheet.ts';
-import { isAscii, isLegibleName, isReadable, mayBeSame, mayLackLetters, saveAsUtf8Text } from './sheetText.ts';
+import { canConfirmName, isAscii, isReadable, mayBeSame, mayLackLetters, saveAsUtf8Text } from './sheetText.ts';
 
 /** The rows, or the reason why there are none. */
 type Match = readonly GradeSheetStudent[] | string;
@@ -64,7 +64,7 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
       other !== student && countLetters(other.name) >= countLetters(student.name) && hasName(text, other.name);
     if (isWhole(student.name)) return true;
     const mostLetters = student.name.replace(/[ -/]/g, '').length;
-    return isLegibleName(student.name) && countLetters(text) <= mostLetters && !students.some(fitsAsWell);
+    return canConfirmName(student.name, text) && countLetters(text) <= mostLetters && !students.some(fitsAsWell);
   }
 
   /** Older versions of Moodle put the group before the name. */
@@ -79,7 +79,8 @@ export function matchRows(sheet: GradeSheet, files: readonly GradedStudent[]): M
     const folders = listFolders(student, student.name);
     // With blind marking, the name is the identifier's word.
     const blindFolders = listFolders(student, cells[0]?.replace(/\d+$/, '') ?? '');
-    const fits = (folder: string): boolean => isSame(folder, name) || (isLegibleName(folder) && mayBe(folder, name));
+    const fits = (folder: string): boolean =>
+      isSame(folder, name) || (canConfirmName(folder, name) && mayBe(folder, name));
     if (folders.some((folder) => isSame(folder, name)) || blindFolders.some(fits)) return true;
     const others = students.filter((other) => other !== student);
     if (others.some((other) => listFolders(other, other.name).some((folder) => mayBe(folder, name)))) return false;

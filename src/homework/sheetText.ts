@@ -31,8 +31,13 @@ export function mayBeSame(cell: string, text: string): boolean {
   return read(cell).some((letters) => read(text).includes(letters));
 }
 
-/** Whether enough of a name is readable to tell a student by it: three letters, and some of each word but an initial. */
-export const isLegibleName = (name: string): boolean =>
-  asciiLetters(name).length >= 3 && name.split(/[ ,-]/).every((word) => word.length < 2 || asciiLetters(word) !== '');
+/**
+ * Whether enough of a cell is readable to take it for a name: three letters, and some of each word but an initial.
+ * Of a name in another script, the part that tells students apart is never readable.
+ */
+export const canConfirmName = (cell: string, name: string): boolean =>
+  isLatin(name) &&
+  asciiLetters(cell).length >= 3 &&
+  cell.split(/[ ,.-]/).every((word) => word.length < 2 || asciiLetters(word) !== '');
 
 export const saveAsUtf8Text = (): string => t`Save the sheet as “CSV UTF-8”, so that all its letters can be read.`;
