@@ -30,7 +30,7 @@ export function watchFocus(): void {
 }
 
 /** Linux's WebKit gives Shift+Tab no `key`. */
-export const isTab = ({ code }: KeyboardEvent): boolean => code === 'Tab';
+export const isTab = ({ key, code }: KeyboardEvent): boolean => key === 'Tab' || code === 'Tab';
 
 function noteKey(press: KeyboardEvent): void {
   latestKey = isTab(press) ? 'Tab' : press.key;
