@@ -50,7 +50,8 @@ for (const way of ['Escape', 'its button'])
       await expect(playground.inRole('leader')).toBeVisible();
       expect(await playground.step()).toBe(step);
       await playground.command(command);
-      await (isCode ? expect(field).toHaveText(value) : expect(field).toHaveValue(value));
+      if (isCode) await expect(field).toHaveText(value);
+      else await expect(field).toHaveValue(value);
       await page.getByRole('button', { name: 'Close', exact: true }).click();
     }
   });

@@ -23,6 +23,7 @@ export function lazyView<Props extends object>(
     Loaded ??= (await load()).default;
   }
 
+  // biome-ignore lint/correctness/noComponentHookFactories: each loader is made once, when its module loads
   function View({ fallback = null, ...props }: Props & { readonly fallback?: ReactNode }): ReactNode {
     const [outcome, setOutcome] = useState<'loading' | 'loaded' | { error: unknown }>(Loaded ? 'loaded' : 'loading');
     const prerender = useContext(PrerenderContext);
