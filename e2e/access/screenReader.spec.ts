@@ -21,7 +21,7 @@ function changesDuring(page: Page, seconds: number): Promise<string[]> {
     });
     observer.observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
     const now = (): number => Number(document.querySelector('.readout-instant')?.textContent);
-    for (const end = now() + seconds; now() < end; ) await new Promise(requestAnimationFrame);
+    for (const end = now() + seconds; now() < end;) await new Promise(requestAnimationFrame);
     observer.disconnect();
     return changes;
   }, seconds);

@@ -30,7 +30,7 @@ async function choose(playground: Playground, gid: number, name: string): Promis
 
 /** Goes on from where the run stands still, step by step, until something is there. */
 async function stepTo(playground: Playground, something: Locator): Promise<void> {
-  for (let step = await playground.step(); (await something.count()) === 0; ) {
+  for (let step = await playground.step(); (await something.count()) === 0;) {
     await playground.transport('One step forward').click();
     await playground.atStep(++step);
   }

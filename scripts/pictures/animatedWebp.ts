@@ -25,7 +25,7 @@ function chunk(name: string, ...parts: readonly Buffer[]): Buffer {
 /** Returns the chunks with a still's pixels, without its header and colour profile. */
 function pixelChunks(webp: Buffer): Buffer[] {
   const chunks: Buffer[] = [];
-  for (let start = FILE_HEADER_BYTES; start < webp.length; ) {
+  for (let start = FILE_HEADER_BYTES; start < webp.length;) {
     const size = webp.readUInt32LE(start + 4);
     const end = start + CHUNK_HEADER_BYTES + size + (size % 2);
     if (['ALPH', 'VP8 ', 'VP8L'].includes(webp.toString('ascii', start, start + 4)))

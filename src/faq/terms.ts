@@ -93,7 +93,7 @@ function termsAt(tokens: readonly Token[], at: number): { terms: readonly string
 export function termsOfWords(words: readonly string[]): string[] {
   const tokens = words.flatMap(tokensOf);
   const found: string[] = [];
-  for (let at = 0; at < tokens.length; ) {
+  for (let at = 0; at < tokens.length;) {
     const { terms, length } = termsAt(tokens, at);
     found.push(...terms);
     at += length;

@@ -19,7 +19,7 @@ export interface CsvDocument {
 function splitRows(text: string, separator: string): { cells: string[]; end: string }[] | null {
   const cell = new RegExp(`( *"[^"]*(?:""[^"]*)*" *|(?! *")[^${separator}\r\n]*)(${separator}|\r\n?|\n|$)`, 'y');
   const rows: { cells: string[]; end: string }[] = [];
-  for (let cells: string[] = []; ; ) {
+  for (let cells: string[] = []; ;) {
     const [, written, end = ''] = cell.exec(text) ?? [];
     if (written === undefined) return null;
     cells.push(written);

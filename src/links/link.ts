@@ -81,8 +81,7 @@ const isLinkableKey = (key: string): boolean => key !== '' && key.length <= MAX_
 
 /** A decoded link, or the reason why it can't be decoded. */
 export type DecodedLink =
-  | { readonly ok: true; readonly link: Link }
-  | { readonly ok: false; readonly error: LinkProblem };
+  { readonly ok: true; readonly link: Link } | { readonly ok: false; readonly error: LinkProblem };
 
 /** The link as a fragment, without `#`. */
 export function encodeLink(link: Link): string {

@@ -24,8 +24,7 @@ import { linkChecksum } from './packing.ts';
 import { encodeQuestionLink } from './questionLink.ts';
 
 export type DecodedSheetLink =
-  | { readonly ok: true; readonly sheet: Sheet }
-  | { readonly ok: false; readonly error: LinkProblem };
+  { readonly ok: true; readonly sheet: Sheet } | { readonly ok: false; readonly error: LinkProblem };
 
 const DRAWING_FIELDS = { draw: 'logs', exam: 'exam' } as const;
 

@@ -43,8 +43,7 @@ export interface UnexpectedToken {
 
 /** A character that looks like syntax but was read as text, such as a curly quote. `word` is the value that contains it. */
 export type LookalikeCharacter =
-  | { readonly kind: 'fence' }
-  | { readonly kind: 'quote' | 'mark'; readonly character: string; readonly word: string };
+  { readonly kind: 'fence' } | { readonly kind: 'quote' | 'mark'; readonly character: string; readonly word: string };
 
 type TextError =
   | { code: 'no-header'; found: string | null }

@@ -2,13 +2,7 @@
 
 /** The kinds of text in a lesson. */
 export type LessonTextKind =
-  | 'stop-text'
-  | 'question-text'
-  | 'choice-text'
-  | 'because-text'
-  | 'goal-text'
-  | 'hint-text'
-  | 'button-text';
+  'stop-text' | 'question-text' | 'choice-text' | 'because-text' | 'goal-text' | 'hint-text' | 'button-text';
 
 /** The places where the user can write any word or quoted string. */
 export type FreeTextKind =
@@ -85,9 +79,7 @@ export interface ExpectedNumber {
 
 /** What the parser expected at an error: a named construct, a number, or one of some keywords. */
 export type ExpectedSyntax =
-  | ExpectedName
-  | ExpectedNumber
-  | { readonly kind: 'keywords'; readonly keywords: readonly string[] };
+  ExpectedName | ExpectedNumber | { readonly kind: 'keywords'; readonly keywords: readonly string[] };
 
 export type NumberName =
   | 'version'

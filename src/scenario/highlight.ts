@@ -32,7 +32,7 @@ export function highlightLine(line: string): readonly HighlightSpan[] {
   let isFirst = true;
   let isSetup = false;
   let depth = 0;
-  for (let at = 0; at < line.length; ) {
+  for (let at = 0; at < line.length;) {
     const { kind, text, offset, length } = tokenAt(line, at);
     const end = offset + length;
     if (kind === 'end') {

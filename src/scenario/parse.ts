@@ -58,8 +58,7 @@ type Errors = readonly [ScenarioError, ...ScenarioError[]];
 
 /** The parsed scenario, or up to 30 errors in the order of the text. */
 export type ParseResult =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly errors: Errors };
+  { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly errors: Errors };
 
 /** Parses a scenario and fills in defaults. Line numbers start at 1. */
 export function parse(text: string): ParseResult {
@@ -68,8 +67,7 @@ export function parse(text: string): ParseResult {
 }
 
 type ParseResultWithParts =
-  | (Extract<ParseResult, { ok: true }> & { readonly parts: readonly TextPart[] })
-  | Extract<ParseResult, { ok: false }>;
+  (Extract<ParseResult, { ok: true }> & { readonly parts: readonly TextPart[] }) | Extract<ParseResult, { ok: false }>;
 
 /** Like `parse`, but also returns the positions of the parts of the text that can be edited separately. */
 export function parseWithParts(written: string, completions: Set<string> | null = null): ParseResultWithParts {

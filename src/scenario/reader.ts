@@ -215,7 +215,7 @@ export function takeCode(reader: Reader, brace: Token): string {
   if (peek(reader).kind !== 'newline') throw unexpectedToken(reader, 'code');
   takeToken(reader);
   const lines: string[] = [];
-  for (let at = reader.offset; at < source.length; ) {
+  for (let at = reader.offset; at < source.length;) {
     const found = source.indexOf('\n', at);
     const end = found < 0 ? source.length : found;
     const line = source.slice(at, end).trimEnd();

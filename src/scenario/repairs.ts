@@ -84,7 +84,7 @@ function statementAround(text: string, offset: number, lineStart: number): Span 
   // People write the sides of a partition as sets.
   const borders = tokenAt(text, lineStart).text === 'partition' ? ';' : ';{}';
   let from: number | null = null;
-  for (let to = lineStart; ; ) {
+  for (let to = lineStart; ;) {
     const token = tokenAt(text, to);
     const isBorder = token.kind === 'mark' && borders.includes(token.text);
     if (token.kind === 'end' || token.kind === 'newline' || (isBorder && token.offset >= offset))

@@ -38,13 +38,7 @@ export interface LogLine {
 }
 
 export type ElectionCause =
-  | 'lost-connection'
-  | 'slow-disk'
-  | 'transfer'
-  | 'restart'
-  | 'removed'
-  | 'first-start'
-  | 'unknown';
+  'lost-connection' | 'slow-disk' | 'transfer' | 'restart' | 'removed' | 'first-start' | 'unknown';
 
 /** Maps each sign that logs can show before an election to the election's cause. */
 export const ELECTION_SIGNS = {

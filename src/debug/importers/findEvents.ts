@@ -87,7 +87,7 @@ export function createJsonEventScanner(handler: JsonEventHandler): {
     /** The position after the last object that was parsed. */
     let rest = 0;
     let isUnfinished = false;
-    for (let start = nextStart(text, 0); start >= 0 && tries < MAX_PARSE_ATTEMPTS; ) {
+    for (let start = nextStart(text, 0); start >= 0 && tries < MAX_PARSE_ATTEMPTS;) {
       const { end, depth, isInText: isInString } = scan(text, start, 0);
       const value = depth === 0 ? parse(text.slice(start, end)) : null;
       if (depth > 0 && !isInString && tries === 0 && !endsWithEvent(text)) {

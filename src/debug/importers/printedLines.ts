@@ -37,7 +37,7 @@ export function parsePrintedLine(line: string): PrintedLine {
   let server: number | null = null;
   let topic = '';
   // The server and the topics come first, in any order: `[S2] [INFO] [TIMR]`, `VOTE S2`.
-  for (let before = ''; before !== text; ) {
+  for (let before = ''; before !== text;) {
     before = text;
     const named = /^\[S?\d{1,2}\]\s*/.exec(text);
     if (named && server === null) {

@@ -72,13 +72,13 @@ export async function shrinkProgramRun(
   });
 
   if ((await tryEach([planOf(commandsBeforeFailure(best.trial))])) < 0) return null;
-  for (let before = Number.POSITIVE_INFINITY; commandsBeforeFailure(best.trial).length < before; ) {
+  for (let before = Number.POSITIVE_INFINITY; commandsBeforeFailure(best.trial).length < before;) {
     before = commandsBeforeFailure(best.trial).length;
     for (const isLeftOut of COMMAND_GROUPS)
       await tryEach(without(commandsBeforeFailure(best.trial), isLeftOut).map((commands) => planOf(commands)));
     await tryEach(tailVariants(best.trial).map(({ commands, end }) => planOf(commands, end)));
     for (let size = Math.ceil(before / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let from = 0; from < commandsBeforeFailure(best.trial).length; ) {
+      for (let from = 0; from < commandsBeforeFailure(best.trial).length;) {
         const commands = commandsBeforeFailure(best.trial);
         const starts = Array.from({ length: Math.ceil((commands.length - from) / size) }, (_, i) => from + i * size);
         const found = await tryEach(starts.map((start) => planOf(commands.toSpliced(start, size))));

@@ -137,7 +137,7 @@ export function createRecordingLoader(session: Session) {
         progress((0.5 * sent) / Math.max(1, size));
       }
     }
-    for (let isDone = isRefused; !isDone && isCurrent(); ) {
+    for (let isDone = isRefused; !isDone && isCurrent();) {
       isDone = await ask({ type: 'open', corrections, cursor: cursor ?? null, budgetMs: SLICE_MS }, (reply) => {
         if (!isCurrent()) return true;
         if (reply.type === 'reading') progress(0.5 + 0.5 * reply.share);

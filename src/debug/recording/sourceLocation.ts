@@ -31,16 +31,7 @@ export type LocationsByField = Readonly<Record<string, SourceLocation>>;
 
 /** What a line of the recorded program did. */
 export type CodeAction =
-  | 'set'
-  | 'replied'
-  | 'sent'
-  | 'applied'
-  | 'saved'
-  | 'proposed'
-  | 'waits'
-  | 'locked'
-  | 'failed'
-  | 'called';
+  'set' | 'replied' | 'sent' | 'applied' | 'saved' | 'proposed' | 'waits' | 'locked' | 'failed' | 'called';
 
 /** A source line that is related to a finding. */
 export interface CodePointer {

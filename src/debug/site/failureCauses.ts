@@ -6,9 +6,7 @@ import type { FindingFacts } from '../findings/findingFacts.ts';
 
 /** A possible cause of a failure: a finding's code, a clue's code, or a plain title if the clue's own title needs values. */
 export type FailureCause =
-  | { readonly finding: FindingFacts['code'] }
-  | { readonly clue: ClueFacts['code'] }
-  | { readonly title: Untranslated };
+  { readonly finding: FindingFacts['code'] } | { readonly clue: ClueFacts['code'] } | { readonly title: Untranslated };
 
 const findings = (...codes: FindingFacts['code'][]): FailureCause[] => codes.map((finding) => ({ finding }));
 const clues = (...codes: ClueFacts['code'][]): FailureCause[] => codes.map((clue) => ({ clue }));

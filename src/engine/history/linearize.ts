@@ -82,7 +82,7 @@ export function linearize(
     const first = left.returns.next[end] as number;
     const limit = first === end ? NEVER_RETURNED : (returned[first] as number);
     visited.begin(state);
-    for (let i = left.calls.next[end] as number; i !== end && (called[i] as number) < limit; ) {
+    for (let i = left.calls.next[end] as number; i !== end && (called[i] as number) < limit;) {
       visited.insert(i, rank);
       i = left.calls.next[i] as number;
     }

@@ -20,7 +20,7 @@ const QUOTED_CHARS = 100;
 function piecesWith(text: string, part: string, separator: string): string {
   if (part === '') return text;
   const pieces: string[] = [];
-  for (let at = text.indexOf(part); at >= 0; ) {
+  for (let at = text.indexOf(part); at >= 0;) {
     const end = text.indexOf(separator, at) + 1 || text.length;
     pieces.push(text.slice(text.lastIndexOf(separator, at) + 1, end));
     at = text.indexOf(part, end);
@@ -33,7 +33,7 @@ export function keyInFiles(files: readonly TextFile[], key: string): KeyRecords 
   const written = formatRecord(key, '').slice(0, -1);
   const lines: string[] = [];
   for (const { text } of files)
-    for (let at = text.indexOf(written); at >= 0 && at < text.length; ) {
+    for (let at = text.indexOf(written); at >= 0 && at < text.length;) {
       const end = text.indexOf('\n', at) + 1 || text.length;
       const next = text[at + written.length] ?? '\n';
       if ((at === 0 || text[at - 1] === '\n') && (next === '\t' || next === '\n')) lines.push(text.slice(at, end));
@@ -81,7 +81,7 @@ function* offsetsOfPart(text: string, part: string): Generator<number> {
 
 /** Finds the key where `pattern` matches it whole, and so skips "the" in "other". */
 function* offsetsOfKey(text: string, key: string, pattern: RegExp): Generator<number> {
-  for (let at = key === '' ? -1 : text.indexOf(key); at >= 0; ) {
+  for (let at = key === '' ? -1 : text.indexOf(key); at >= 0;) {
     const [start, end] = [text.lastIndexOf('\n', at) + 1, text.indexOf('\n', at) + 1 || text.length];
     for (const match of text.slice(start, end).matchAll(pattern)) if (match[0] === key) yield start + match.index;
     at = text.indexOf(key, end);

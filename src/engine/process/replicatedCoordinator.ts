@@ -29,8 +29,7 @@ export const NO_TASK_TIMERS: TaskTimers = { seen: null, watches: [] };
 const INCARNATION = 1;
 
 type FromWorker =
-  | { readonly type: 'TaskRequest'; readonly requestId: number }
-  | Extract<JobMessage, { type: 'TaskDone' }>;
+  { readonly type: 'TaskRequest'; readonly requestId: number } | Extract<JobMessage, { type: 'TaskDone' }>;
 
 export function isForCoordinator(message: { readonly type: string }): message is FromWorker {
   return message.type === 'TaskRequest' || message.type === 'TaskDone';

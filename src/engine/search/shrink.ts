@@ -27,7 +27,7 @@ export function replayUntilFailure(
 /** Returns a minimal failing run: removing any single action would make it pass. */
 export function shrinkActions(start: World, run: readonly SearchAction[], fails: FailureTest): readonly SearchAction[] {
   let best = replayUntilFailure(start, run, fails) ?? run;
-  for (let size = best.length >> 1; size > 0; ) {
+  for (let size = best.length >> 1; size > 0;) {
     const { length } = best;
     for (let end = best.length; end > 0; end = Math.min(end - size, best.length)) {
       best = replayUntilFailure(start, without(best, Math.max(0, end - size), end), fails) ?? best;

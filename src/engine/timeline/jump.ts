@@ -82,7 +82,7 @@ function stepBefore({ branch, place, source }: Timeline, kinds: readonly Milesto
   if (hasAllMilestones(branch.milestones, kinds)) {
     return branch.milestones.list.findLast((m) => m.step < step && kinds.includes(m.kind))?.step;
   }
-  for (let last = step - 1; last > 0; ) {
+  for (let last = step - 1; last > 0;) {
     const from = checkpointBefore(branch.checkpoints, { step: last - 1 });
     const segment = milestonesOf(replayEvents(from, last, branch.userCommands, source), from.world.processes);
     const found = segment.findLast((m) => kinds.includes(m.kind));

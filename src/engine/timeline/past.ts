@@ -36,7 +36,7 @@ export function readPast({ checkpoints, userCommands, head }: Branch, stepper: S
   }
 
   function* before(ref: EventRef): Iterable<Event> {
-    for (let { step } = ref; step > Math.max(0, ref.step - MAX_SEARCH_STEPS); ) {
+    for (let { step } = ref; step > Math.max(0, ref.step - MAX_SEARCH_STEPS);) {
       const { events, start } = around(step);
       yield* events.filter((event) => compareEvents(event, ref) < 0).reverse();
       step = start;

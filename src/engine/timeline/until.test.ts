@@ -51,7 +51,7 @@ const stepNow = (timeline: Timeline) => timeline.place.world.step;
 
 function allSteps(scenario: Scenario, limit: number): Step[] {
   const steps: Step[] = [];
-  for (let { place } = timelineOf(scenario); ; ) {
+  for (let { place } = timelineOf(scenario); ;) {
     const next = advanceRun(place, scenario.userCommands, MARKING_STEPPER);
     if (next.world.now > limit) return steps;
     steps.push({ before: place.world, world: next.world, events: next.events });

@@ -69,7 +69,7 @@ export function runBackToBreakpoint(
 /** Yields the steps from `last` down to the first. It replays them from one checkpoint at a time. */
 function* stepsBackFrom(timeline: Timeline, last: StepIndex): Generator<Step> {
   const { branch, source } = timeline;
-  for (let end = last; end > 0; ) {
+  for (let end = last; end > 0;) {
     const start = checkpointBefore(branch.checkpoints, { step: end - 1 });
     const steps: Step[] = [];
     for (let place = start, left = end - start.world.step; left > 0; left--) {

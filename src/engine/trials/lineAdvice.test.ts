@@ -13,7 +13,7 @@ import { runTrial } from './trial.ts';
 /** Runs in slices, as the worker does. */
 function linesOf(text: string) {
   const run = startLineRun(builtInScenario(text));
-  for (let asked = 0; ; ) {
+  for (let asked = 0; ;) {
     const reply = run(() => ++asked % 50 > 0);
     if (reply.type === 'lineResults') return reply.lines;
   }

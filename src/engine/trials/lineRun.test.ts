@@ -17,7 +17,7 @@ function scenarioOf(...lines: string[]) {
 /** Runs in slices of six steps. */
 function linesOf(...lines: string[]) {
   const run = startLineRun(scenarioOf(...lines));
-  for (let asked = 0; ; ) {
+  for (let asked = 0; ;) {
     const reply = run(() => ++asked % 7 > 0);
     if (reply.type === 'lineResults') return reply;
   }

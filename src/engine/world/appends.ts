@@ -58,7 +58,7 @@ function readAppends(text: string, candidates: readonly KvOp[]): KvOp[] {
   const byText = groupBy(candidates, ({ value }) => value);
   const lengths = [...new Set(candidates.map(({ value }) => value.length))].sort((a, b) => b - a);
   const read: KvOp[] = [];
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const matching = lengths.map((length) => byText.get(text.slice(from, from + length))).find(Boolean) ?? [];
     const op = matching.length > 1 ? matching.shift() : matching[0];
     if (op) read.push(op);

@@ -2,8 +2,7 @@
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 
 export type ConditionResult =
-  | { readonly holds: true }
-  | { readonly holds: false; readonly mismatch: ConditionMismatch };
+  { readonly holds: true } | { readonly holds: false; readonly mismatch: ConditionMismatch };
 
 export const CONDITION_MET: ConditionResult = { holds: true };
 

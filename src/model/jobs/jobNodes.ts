@@ -37,16 +37,7 @@ export interface CoordinatorNode extends NodeBase {
  * registered and waits for a task. reading to reporting: the stages of a task. ended: it has exited.
  */
 export type WorkerPhase =
-  | 'asking'
-  | 'waiting'
-  | 'idle'
-  | 'reading'
-  | 'running'
-  | 'writing'
-  | 'renaming'
-  | 'reporting'
-  | 'ended'
-  | 'crashed';
+  'asking' | 'waiting' | 'idle' | 'reading' | 'running' | 'writing' | 'renaming' | 'reporting' | 'ended' | 'crashed';
 
 /** The requests that a worker sends. */
 export type WorkerRequest = Extract<

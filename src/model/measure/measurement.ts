@@ -22,8 +22,7 @@ export interface RunMoment {
 
 /** A broken guarantee or a failed line, in a run that has failed. The moment of a failed `await` is when its wait began. */
 export type RunFault =
-  | { readonly invariant: string; readonly moment: RunMoment }
-  | { readonly line: number; readonly moment?: RunMoment };
+  { readonly invariant: string; readonly moment: RunMoment } | { readonly line: number; readonly moment?: RunMoment };
 
 /** Why a fault that hit its message may have tested nothing. */
 export const MISSES = ['never-arrived', 'overtaken', 'lost-anyway', 'after-checks'] as const;

@@ -63,13 +63,7 @@ export interface ForeignMessage {
 
 /** Any message in a simulated or recorded network. */
 export type Message =
-  | RaftMessage
-  | ClerkRequest
-  | ClerkReply
-  | InstallShard
-  | InstallShardReply
-  | JobMessage
-  | ForeignMessage;
+  RaftMessage | ClerkRequest | ClerkReply | InstallShard | InstallShardReply | JobMessage | ForeignMessage;
 
 /** A message in flight. `n` numbers the messages on one link within one ms, from 1. `copy` is 0 except for duplicates. */
 export interface Envelope {

@@ -7,13 +7,7 @@ import type { Entry } from '../raft/raft.ts';
 import type { RecordedFinding } from '../recordedRun.ts';
 
 export type Breach =
-  | ElectionBreach
-  | LogBreach
-  | CommitBreach
-  | SnapshotBreach
-  | ServiceBreach
-  | JobBreach
-  | RecordedBreach;
+  ElectionBreach | LogBreach | CommitBreach | SnapshotBreach | ServiceBreach | JobBreach | RecordedBreach;
 
 interface AtNode {
   node: NodeId;

@@ -11,10 +11,7 @@ import type { LessonStop } from './director.ts';
  * with these words. The search begins at the clip's previous moment. `plus` goes on for that many ms.
  */
 export type Cue =
-  | Tick
-  | string
-  | { readonly when: string; readonly plus: Tick }
-  | { readonly caption: string; readonly plus?: Tick };
+  Tick | string | { readonly when: string; readonly plus: Tick } | { readonly caption: string; readonly plus?: Tick };
 
 export interface StopCue {
   readonly at: Cue;

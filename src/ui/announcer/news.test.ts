@@ -213,7 +213,7 @@ describe('the news of a run', () => {
     for (const { id, text } of PATHS.flatMap(({ chapters }) => chapters.flatMap(({ lessons }) => lessons))) {
       const page = listenTo(text, { preset: id, screen: { kind: 'lesson' } });
       page.look();
-      for (let isOver = false; !isOver; ) {
+      for (let isOver = false; !isOver;) {
         while (!page.ask({ type: 'jump', kinds: LESSON_WAIT_KINDS, forward: true, horizon: 60_000 }).reached);
         const stop = page.state().world?.director.stop;
         if (!stop) throw new Error(id);

@@ -20,7 +20,7 @@ export async function playMove(
   if (!world) return;
   async function animate(): Promise<void> {
     const start = performance.now();
-    for (let part = 0; part < 1 && !isHurried() && !prefersReducedMotion(); ) {
+    for (let part = 0; part < 1 && !isHurried() && !prefersReducedMotion();) {
       await new Promise(requestAnimationFrame);
       part = Math.min(1, (performance.now() - start) / MOTION_MS);
       moveMotion.setState({ done: part * (2 - part) });

@@ -22,7 +22,7 @@ export function openPage(text: string): Page {
 
 /** Plays from one virtual time to another. */
 export function* playFrames(page: Page, from: number, until: number, pace: Pace): Generator<PlayedFrame> {
-  for (let shownAt = from; shownAt < until; ) {
+  for (let shownAt = from; shownAt < until;) {
     if (shownAt >= page.state().nextAt)
       page.ask({ type: 'seek', cursor: { tick: Math.floor(shownAt) }, budgetMs: 10_000 });
     const frame = { ...page.state(), shownAt, playing: true } as PlayedFrame;

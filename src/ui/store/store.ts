@@ -94,9 +94,7 @@ export type DialogId =
 
 /** What the search has asked a view to show. */
 export type Sought =
-  | { readonly exercise: UserRuleId }
-  | { readonly setting: SetupField }
-  | { readonly script: 'text' | 'menu' };
+  { readonly exercise: UserRuleId } | { readonly setting: SetupField } | { readonly script: 'text' | 'menu' };
 
 /** The reader's answer and hints at the lesson stop with the number `stop`. */
 export interface LessonHelp {

@@ -15,5 +15,4 @@ export type SandboxError = JobCodeProblem & { readonly line: number | null };
 
 /** The results of the user's map and reduce functions, or their error. */
 export type SandboxReply =
-  | { readonly ok: true; readonly results: CustomJobResults }
-  | { readonly ok: false; readonly error: SandboxError };
+  { readonly ok: true; readonly results: CustomJobResults } | { readonly ok: false; readonly error: SandboxError };

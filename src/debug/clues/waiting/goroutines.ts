@@ -49,7 +49,7 @@ interface LockOwner {
 /** Follows the lock holders to a cycle, or to a goroutine that waits for no lock. Empty if a holder is unknown. */
 function rootOf(waiter: Goroutine, holders: ReadonlyMap<number, LockOwner>): LockOwner[] {
   const chain: LockOwner[] = [];
-  for (let one = waiter; one.waits === 'lock'; ) {
+  for (let one = waiter; one.waits === 'lock';) {
     const link = holders.get(one.lock ?? -1);
     if (!link) return [];
     if (chain.includes(link)) return chain.slice(chain.indexOf(link)).sort((a, b) => a.hold.lock - b.hold.lock);

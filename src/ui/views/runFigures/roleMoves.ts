@@ -10,15 +10,7 @@ export type Place = RoleName | 'down';
 
 /** `own-count`: the server has won by a wrong rule, so it may have no majority. */
 export type MoveCause =
-  | StepDownReason
-  | 'crash'
-  | 'start'
-  | 'timeout'
-  | 'timeout-again'
-  | 'pre-votes'
-  | 'votes'
-  | 'own-count'
-  | 'transfer';
+  StepDownReason | 'crash' | 'start' | 'timeout' | 'timeout-again' | 'pre-votes' | 'votes' | 'own-count' | 'transfer';
 
 export interface RoleMove {
   readonly node: NodeId;

@@ -94,9 +94,7 @@ export interface DiagramPaintData {
 
 /** A message to the worker: a new canvas (which resets the appearance numbers), new colours, or a frame to paint. */
 export type PainterMessage =
-  | { readonly canvas: OffscreenCanvas }
-  | { readonly colours: PainterColors }
-  | DiagramPaintData;
+  { readonly canvas: OffscreenCanvas } | { readonly colours: PainterColors } | DiagramPaintData;
 
 /** The hovered item and the selected items. */
 export interface Highlights {

@@ -7,8 +7,7 @@ import type { EventMark } from './marks.ts';
 
 /** An arrow or a mark that the user can select. */
 export type DiagramItem =
-  | { readonly kind: 'arrow'; readonly arrow: MessageArrow }
-  | { readonly kind: 'mark'; readonly mark: EventMark };
+  { readonly kind: 'arrow'; readonly arrow: MessageArrow } | { readonly kind: 'mark'; readonly mark: EventMark };
 
 /** The pointer hits an arrow within this distance. */
 const ARROW_HIT_PX = 7;
