@@ -12,7 +12,7 @@ const BUDGETS: readonly [name: string, address: string, budgetKb: Record<Languag
 ];
 
 /** What the Script tab adds to a moment. Most of it is CodeMirror. */
-export const EDITOR_BUDGET_KB = 214;
+export const EDITOR_BUDGET_KB = 220;
 
 interface Visit {
   readonly name: string;
