@@ -65,9 +65,8 @@ export function purposeRule(sources: readonly SourceFile[]): string[] {
 
 /** Whether a path is matched by a pattern in which a star stands for a name, and two for any folders. */
 function matches(pattern: string, path: string): boolean {
-  const source = pattern
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replace(/\*\*\/|\*/g, (s) => (s === '*' ? '[^/]*' : '(.*/)?'));
+  const wildcards: Record<string, string> = { '*': '[^/]*', '**/': '(.*/)?' };
+  const source = pattern.replace(/\*\*\/|\*|[^*]+/g, (part) => wildcards[part] ?? RegExp.escape(part));
   return new RegExp(`^${source}$`).test(path);
 }
 
@@ -92,7 +91,7 @@ export function deadFileRule(sources: readonly SourceFile[]): string[] {
     }
   }
   return sources
-    .filter(({ path }) => path.startsWith('src/') && !path.endsWith('tsconfig.json') && !reached.has(path))
+    .filter(({ path }) => path.startsWith('src/') && !/(tsconfig\.json|\.d\.ts)$/.test(path) && !reached.has(path))
     .map(({ path }) => `${path}: nothing leads to it. Import it where it is needed, or delete it.`);
 }
 

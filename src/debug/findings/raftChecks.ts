@@ -79,8 +79,17 @@ interface RunningServer extends TrackedServer {
 
 function newServer(sample: RaftSample, life: number, isUp: boolean): RunningServer {
   const { step: startedStep, event } = sample;
-  const none = { requests: [], open: new WeakMap(), replies: [], unsettled: [] };
-  return { sample, life, isUp, startedStep, startedAt: event.at, leaderHeardAt: event.at, ...none };
+  const none = { requests: [], replies: [], unsettled: [] };
+  return {
+    sample,
+    life,
+    isUp,
+    startedStep,
+    startedAt: event.at,
+    leaderHeardAt: event.at,
+    open: new WeakMap(),
+    ...none,
+  };
 }
 
 export function raftChecks(group: CheckContext, builder: HistoryBuilder): StepCheck {

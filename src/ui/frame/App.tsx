@@ -35,13 +35,6 @@ import { ErrorBoundary } from '../widgets/ErrorBoundary.tsx';
 import { LoadingCover } from '../widgets/LoadingCover.tsx';
 import { Overlay } from './Overlay.tsx';
 
-declare module 'react' {
-  /** Views pass their measures and colours to the style sheets as custom properties. */
-  interface CSSProperties {
-    [name: `--${string}`]: string | number | undefined;
-  }
-}
-
 /** Loaded only on wide screens, because it needs a library for resizing panels. */
 const WidePanels = lazyView(() => import('./WidePanels.tsx'));
 const PhonePanels = lazyView(() => import('./PhonePanels.tsx'));
