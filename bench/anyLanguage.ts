@@ -1,6 +1,6 @@
 // Benchmarks the `run` command on virtual time, with the Raft from docs/learn/write-a-raft.md.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultTimeLimitMs } from '../src/debug/maelstrom/runPlan.ts';
@@ -24,18 +24,14 @@ export const virtualTime: Benchmark = {
   unit: 'times',
   isGain: true,
   run() {
-    const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
-    try {
-      writeFileSync(join(folder, 'raft.mjs'), tutorialRaftSource(ROOT));
-      const options = ['--seeds', `1..${SEEDS}`, '--jobs', '2', '--', process.execPath, 'raft.mjs'];
-      const words = [join(ROOT, 'scripts/run.mjs'), 'src/debug/cli/run.ts', ...options];
-      // With this variable, every start of Node spends 0.2 s on certificates.
-      const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
-      const output = execFileSync(process.execPath, words, { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' });
-      return (SEEDS * defaultTimeLimitMs(true)) / 1000 / Number(/failed, in ([\d.]+) s/.exec(output)?.[1]);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-bench-'));
+    writeFileSync(join(folder.path, 'raft.mjs'), tutorialRaftSource(ROOT));
+    const options = ['--seeds', `1..${SEEDS}`, '--jobs', '2', '--', process.execPath, 'raft.mjs'];
+    const words = [join(ROOT, 'scripts/run.mjs'), 'src/debug/cli/run.ts', ...options];
+    // With this variable, every start of Node spends 0.2 s on certificates.
+    const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
+    const output = execFileSync(process.execPath, words, { cwd: folder.path, env, encoding: 'utf8', stdio: 'pipe' });
+    return (SEEDS * defaultTimeLimitMs(true)) / 1000 / Number(/failed, in ([\d.]+) s/.exec(output)?.[1]);
   },
 };
 

@@ -1,5 +1,5 @@
 // How many more runs of a lab's test somebody gets from `record` than from `go test` in parallel.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempDisposableSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeLab } from '../recorder/lab.ts';
@@ -28,14 +28,10 @@ export const againstGoTest: Benchmark[] = Object.entries(AT_ONCE_PER_CORE).map((
   unit: 'times',
   isGain: true,
   async run() {
-    const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'));
-    try {
-      const lab = makeLab(folder, 2021);
-      cpSync(TESTS_FOLDER, lab, { recursive: true });
-      const plain = await passingGoTestRate(lab, test, atOncePerCore * availableParallelism());
-      return (await recordRate(lab, test)) / plain;
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-bench-'));
+    const lab = makeLab(folder.path, 2021);
+    cpSync(TESTS_FOLDER, lab, { recursive: true });
+    const plain = await passingGoTestRate(lab, test, atOncePerCore * availableParallelism());
+    return (await recordRate(lab, test)) / plain;
   },
 }));

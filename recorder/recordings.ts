@@ -1,7 +1,7 @@
 // Regenerates the traces that the importer's tests read: `node scripts/run.mjs recorder/recordings.ts [NAME]`, with Go 1.22 or newer.
 // The seeds are chosen to trigger each bug. The Go test passes with the first two bugs, and fails with the third.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -29,9 +29,9 @@ const root = join(import.meta.dirname, '..');
 const recorder = join(root, 'recorder', 'raft-trace.go');
 
 function record({ name, edition, bug, test, seed }: Recording): void {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-recording-'));
-  const lab = makeLab(join(folder, 'lab'), edition, bug);
-  const out = join(folder, 'traces');
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-recording-'));
+  const lab = makeLab(join(folder.path, 'lab'), edition, bug);
+  const out = join(folder.path, 'traces');
   const options = ['-fast', '1', '-seed', `${seed}`, `-run=${test}`, '-o', out];
   try {
     execFileSync('go', ['run', recorder, ...options], { cwd: lab, stdio: 'inherit' });
@@ -40,10 +40,9 @@ function record({ name, edition, bug, test, seed }: Recording): void {
   }
   const trace = readFileSync(join(out, `${test}.ndjson`));
   writeFileSync(
-    join(root, 'src', 'recordings', 'import', 'testdata', `${name}.ndjson.gz`),
+    join(root, 'src', 'debug', 'importers', 'testdata', `${name}.ndjson.gz`),
     gzipSync(trace, { level: 9 }),
   );
-  rmSync(folder, { recursive: true });
 }
 
 const names = process.argv.slice(2);

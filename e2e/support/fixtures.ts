@@ -316,7 +316,7 @@ export async function delayRequest(page: Page, file: string): Promise<() => void
 
 /** A command as a line below `by hand`: behind its instant. */
 function at(command: string): RegExp {
-  return new RegExp(`^@[0-9.]+ ${command.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}$`);
+  return new RegExp(`^@[0-9.]+ ${RegExp.escape(command)}$`);
 }
 
 /** `test` with a playground, which fails at its end if the page has complained on the console. */

@@ -81,7 +81,8 @@ export function createThreadPool<Task, Result, Progress = never>(
 
   return {
     run(task) {
-      const done = new Promise<Result>((resolve, reject) => queue.push({ task, resolve, reject }));
+      const { promise: done, resolve, reject } = Promise.withResolvers<Result>();
+      queue.push({ task, resolve, reject });
       // The caller may await this promise much later, so a rejection must not count as unhandled.
       done.catch(() => {});
       dispatch();

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 export function expandWildcards(word: string): string[] {
   const [folder, pattern] = [dirname(word), basename(word)];
   if (!pattern.includes('*') || existsSync(word)) return [word];
-  const literals = pattern.split(/\*+/).map((text) => text.replace(/\W/g, '\\$&'));
+  const literals = pattern.split(/\*+/).map((text) => RegExp.escape(text));
   const matcher = new RegExp(`^${pattern.startsWith('.') ? '' : '(?!\\.)'}${literals.join('.*')}$`, 'i');
   try {
     const names = readdirSync(folder).filter((name) => matcher.test(name));

@@ -1,5 +1,6 @@
 // Tracks child processes in a table that all threads share, so that every child is killed on exit.
 import { spawnSync } from 'node:child_process';
+import { convertProcessSignalToExitCode } from 'node:util';
 
 /** Holds process ids from index `FIRST_PID` on. 0 marks a free slot. */
 export type ChildProcessTable = Int32Array;
@@ -12,12 +13,14 @@ const START_TIMEOUT_MS = 5000;
 /** Enough slots to run the largest cluster on every core of a large machine. */
 const SLOT_COUNT = 16_384;
 
+/** The signals that end the program. Windows lacks SIGQUIT, and never calls its listener. */
+const SIGNALS = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'] as const;
+
 /** Creates the table, and kills all children on exit or Ctrl+C. Must be called in the main thread. */
 export function watchChildren(): ChildProcessTable {
   const children = new Int32Array(new SharedArrayBuffer(4 * SLOT_COUNT));
   process.on('exit', () => killChildren(children));
-  for (const [name, number] of Object.entries({ SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGTERM: 15 }))
-    process.on(name, () => process.exit(128 + number));
+  for (const signal of SIGNALS) process.on(signal, () => process.exit(convertProcessSignalToExitCode(signal)));
   return children;
 }
 

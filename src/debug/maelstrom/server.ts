@@ -71,19 +71,11 @@ export function createProgramServer(id: NodeId, context: ServerContext): Program
   let isPaused = false;
   /** Deliveries that wait while the server is paused or starting. */
   let inbox: (() => void)[] = [];
-  let work: { readonly done: Promise<void>; readonly finish: () => void } | null = null;
+  let work: PromiseWithResolvers<void> | null = null;
   const rate = { second: 0, messages: 0 };
 
-  function beginWork(): void {
-    let finish = () => {};
-    const done = new Promise<void>((resolve) => {
-      finish = resolve;
-    });
-    work = { done, finish };
-  }
-
   function endWork(): void {
-    work?.finish();
+    work?.resolve();
     work = null;
   }
 
@@ -112,7 +104,7 @@ export function createProgramServer(id: NodeId, context: ServerContext): Program
   function write(own: Incarnation, message: MaelstromMessage): void {
     own.silence.messages++;
     if (isVirtual) own.awaited ??= 'idle';
-    if (isVirtual || (own.awaited && incarnationCount === 1)) beginWork();
+    if (isVirtual || (own.awaited && incarnationCount === 1)) work = Promise.withResolvers();
     own.program.write(JSON.stringify({ id: lines++, ...message, ...(isVirtual && { now: scheduler.now() }) }));
   }
 
@@ -223,7 +215,7 @@ export function createProgramServer(id: NodeId, context: ServerContext): Program
       if (!pauses) emptyInbox();
     },
     deliver: deliverWhenReady,
-    busy: () => work?.done ?? null,
+    busy: () => work?.promise ?? null,
     checkForHang() {
       if (!incarnation || isPaused || (!incarnation.awaited && incarnation.silence.messages === 0)) return;
       const { awaited, silence } = incarnation;

@@ -16,11 +16,10 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 export function startTimeLimit(ms: number): TimeLimit {
   const end = performance.now() + ms;
   let isReached = false;
-  let timer: NodeJS.Timeout | undefined;
   let giveUp: (result: undefined) => void = () => {};
-  const reached = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, Math.min(ms, MAX_TIMER_MS));
-  }).then(() => {
+  const { promise: fired, resolve: fire } = Promise.withResolvers<void>();
+  const timer = setTimeout(fire, Math.min(ms, MAX_TIMER_MS));
+  const reached = fired.then(() => {
     isReached = true;
     giveUp(undefined);
   });
