@@ -97,6 +97,30 @@ test('the selected server is stepped alone', async ({ playground }) => {
   await playground.atStep(stepOfN2(3).step);
 });
 
+for (const [platform, modifiers] of [
+  ['Linux x86_64', { modifierAltGraph: true }],
+  ['Win32', { modifierAltGraph: true }],
+  ['Win32', { ctrlKey: true, altKey: true }],
+] as const)
+  test(`brackets step with ${Object.keys(modifiers).join(' and ')} on ${platform}`, async ({ playground, page }) => {
+    await page.addInitScript((value) => Object.defineProperty(navigator, 'platform', { value }), platform);
+    const stepOfN2 = (times: number) => momentUntil(BUSY, 'n2 steps', times);
+    /** Playwright has only the US layout. Returns whether the page has taken the key. */
+    const press = (init: { key: string; code: string; ctrlKey?: boolean }) =>
+      page.evaluate(
+        (key) =>
+          !document.body.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true })),
+        init,
+      );
+    await playground.open(`${stepOfN2(3).link}&sel=n2`);
+    await press({ key: ']', code: 'Digit9', ...modifiers });
+    await playground.atStep(stepOfN2(4).step);
+    await press({ key: '[', code: 'Digit8', ...modifiers });
+    await playground.atStep(stepOfN2(3).step);
+    // Firefox goes back with this one.
+    expect(await press({ key: '[', code: 'BracketLeft', ctrlKey: true })).toBe(false);
+  });
+
 test('a bad condition is refused with its column, and a good one runs by the button', async ({ playground }) => {
   const { page } = playground;
   await playground.open(ELECTED.link);

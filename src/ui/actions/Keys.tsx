@@ -142,6 +142,8 @@ export default function Keys(): null {
           action.group === 'time' && key !== 'Shift+F10' && !event.repeat && action.unavailable?.(state);
         if (unavailable) announce(t`Not available: ${unavailable}`);
       };
+      // Some keyboards type a sign with AltGr or Option. tinykeys reports that as Alt, and on Windows as Ctrl+Alt.
+      if (/^\W$/.test(key)) bindings[`[Control]+Alt+${key}`] = bindings[key];
     }
     const runShortcut = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
     const handle = (press: KeyboardEvent): void => (isStrayCharacter(press) ? explainKeys() : runShortcut(press));
