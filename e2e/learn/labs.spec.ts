@@ -83,7 +83,7 @@ test('who is in another area when the labs are done is told so, and led back', a
   const { page } = playground;
   await playground.openArea('test');
   await page.getByRole('textbox', { name: /^Last seed/ }).fill('100');
-  await page.getByRole('button', { name: 'Run Raft 2A (3A since 2024)' }).click();
+  await page.getByRole('button', { name: 'Run suite Raft 2A (3A since 2024)' }).click();
   await playground.area('Play');
   await expect(page.getByText('3 tests: 300 passed')).toBeVisible();
   await page.getByRole('button', { name: 'Show the results' }).click();
@@ -96,8 +96,8 @@ test('all labs can be started and stopped again, and one can be watched', async 
   await playground.openArea('test');
   await page.getByRole('button', { name: /^Run all/ }).click();
   await expect(page.getByRole('row', { name: /^InitialElection/ })).toContainText('passed');
-  await page.getByRole('button', { name: 'Stop Raft 2A (3A since 2024)' }).click();
-  await expect(page.getByRole('button', { name: 'Run Raft 2A (3A since 2024)' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stop suite Raft 2A (3A since 2024)' }).click();
+  await expect(page.getByRole('button', { name: 'Run suite Raft 2A (3A since 2024)' })).toBeVisible();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
   await expect(page.locator('.announcer > *').filter({ hasText: /^Stopped\./m })).toHaveCount(1);
   await expect(page.getByRole('button', { name: /^Run all/ })).toBeVisible();

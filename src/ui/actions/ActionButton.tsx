@@ -9,14 +9,15 @@ import { type Action, runAction } from './action.ts';
 import { enabledKeys } from './characterKeys.ts';
 import { shortcutText } from './shortcutText.ts';
 
-/** `children` is an icon that replaces the label. */
+/** `children` replaces the label. Set `showsLabel` if it contains the label, which then names the button by itself. */
 export function ActionButton(props: {
   readonly action: Action;
   readonly className?: string;
   readonly label?: string;
+  readonly showsLabel?: boolean;
   readonly children?: ReactNode;
 }) {
-  const { action, className = 'button', label = t(action.label), children } = props;
+  const { action, className = 'button', label = t(action.label), children, showsLabel = !children } = props;
   const reason = usePage((state) => action.unavailable?.(state) ?? null);
   const key = usePage((state) => enabledKeys(action, state)[0]);
   const hint = key === undefined ? label : t`${label} (${shortcutText(key)})`;
@@ -24,7 +25,7 @@ export function ActionButton(props: {
     <button
       type="button"
       className={className}
-      aria-label={children ? label : undefined}
+      aria-label={showsLabel ? undefined : label}
       aria-disabled={reason !== null}
       aria-keyshortcuts={key?.replace('$mod', 'Control')}
       title={reason === null ? hint : t`${hint}: ${reason}`}

@@ -157,7 +157,7 @@ export default function PlayScript(): ReactNode {
             <Button
               ref={nextButton}
               className="small script-next"
-              aria-label={t`Next line`}
+              title={t`Next line`}
               aria-keyshortcuts="F10"
               data-focus-home
               aria-disabled={cannotStep}

@@ -44,6 +44,7 @@ export function SuiteRows({ suite, labs, isFiltered }: SuiteRowsProps) {
   const [tried, all] = [labs.filter(({ id }) => results[id]?.passed || results[id]?.failed).length, labs.length];
   const tests = tried > 0 && tried < all ? t`${tried} of ${all} tests run` : count(all, 'test');
   const [runLabel, stopLabel] = isFiltered ? [t`Run these`, t`Stop these`] : [t`Run suite`, t`Stop suite`];
+  const label = isRunning ? stopLabel : runLabel;
   const name = (
     <span className="lab-name">
       {title} <span className="faint">{finding > 0 ? t`${tests}, ${finding} recommended for this bug` : tests}</span>
@@ -69,10 +70,10 @@ export function SuiteRows({ suite, labs, isFiltered }: SuiteRowsProps) {
           <td className="lab-actions">
             <Button
               className="small"
-              aria-label={isRunning ? t`Stop ${title} [as tests]` : t`Run ${title} [as tests]`}
+              aria-label={`${label} ${title}`}
               onClick={() => (isRunning ? stopLabTests(labs) : runLabTests(labs))}
             >
-              {isRunning ? stopLabel : runLabel}
+              {label}
             </Button>
           </td>
         </tr>

@@ -46,7 +46,7 @@ export function SpeedAndJumps() {
         {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: the clicks are those of its buttons */}
         <div onClick={() => document.getElementById(id)?.hidePopover()}>
           {[JUMP_TO_START_ACTION, NEXT_KEY_EVENT_ACTION, BREAKPOINTS_ACTION].map((action) => (
-            <ActionButton key={action.id} action={action} className="menu-item">
+            <ActionButton key={action.id} action={action} className="menu-item" showsLabel>
               {t(action.label)}
               <Shortcut action={action} />
             </ActionButton>
@@ -92,5 +92,5 @@ function formatMs(ms: number): string {
 
 function Shortcut({ action }: { readonly action: Action }): ReactNode {
   const key = usePage((state) => shortcutOf(action, state));
-  return key && <kbd>{shortcutText(key)}</kbd>;
+  return key && <kbd aria-hidden>{shortcutText(key)}</kbd>;
 }

@@ -63,7 +63,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         </nav>
       )}
       {area === 'play' && phone && !isSheetOpen && <ScenarioButton />}
-      <ActionButton action={PALETTE_ACTION} className="button topbar-search">
+      <ActionButton action={PALETTE_ACTION} className="button topbar-search" showsLabel={!phone}>
         <Search aria-hidden />
         <span>{phone ? t`Ask [as in a question]` : t(PALETTE_ACTION.label)}</span>
         {!phone && <kbd aria-hidden>{shortcutText('$mod+k')}</kbd>}

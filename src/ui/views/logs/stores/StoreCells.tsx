@@ -84,7 +84,7 @@ export function StoreHead({
           <button
             type="button"
             className="text-button"
-            aria-label={t`Show all ${total} keys`}
+            aria-label={`+${hidden} ${t`Show all ${total} keys`}`}
             title={t`Show all ${total} keys`}
             onClick={() => inspectSelection({ kind: 'store', node })}
           >{`+${hidden}`}</button>
