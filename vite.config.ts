@@ -34,6 +34,9 @@ const ISOLATED_TESTS = [
 /** `npm test` sets these (scripts/stages.mjs). */
 const workerFlags = process.env.WORKER_NODE_FLAGS?.split(' ') ?? [];
 
+/** A warning of the build fails a test, and this one would depend on the machine's speed. */
+const CHECKS = { bundlerTimings: false };
+
 const visit = firstVisit();
 const notices = thirdPartyNotices();
 
@@ -56,6 +59,7 @@ export default defineConfig({
     plugins: () => [workerEntry(), visit.worker, notices.worker],
     // What a thread begins with is one file beside its entry, also where code that is loaded later shares some of it.
     rolldownOptions: {
+      checks: CHECKS,
       output: {
         codeSplitting: { groups: [{ name: 'code', tags: ['$initial'], test: (id) => !id.endsWith('/thread.ts') }] },
       },
@@ -74,7 +78,7 @@ export default defineConfig({
     // In kB. The largest file is the book that MapReduce jobs count, with 1,205 kB, and only a job loads it. e2e/support/visitBudgets.ts has
     // the budgets for what a first visit loads.
     chunkSizeWarningLimit: 1300,
-    rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
+    rolldownOptions: { checks: CHECKS, output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
   test: {
     environment: 'node',

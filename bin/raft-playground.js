@@ -2,7 +2,9 @@
 // The package's command: `raft-playground scenario FILE`. In the repository, `npm run -s scenario -- FILE` does the same.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import nodeModule from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { oldNodeMessage } from './nodeVersion.js';
 import { TOOLS, TOOLS_BY_PURPOSE } from './tools.js';
 
 const COMMAND = process.env.npm_command === 'exec' ? 'npx raft-playground' : 'raft-playground';
@@ -46,11 +48,15 @@ async function run(tool, words) {
   // src/cli/shell/program.ts reads both.
   process.env.RAFT_PLAYGROUND_COMMAND = COMMAND;
   process.argv = [process.argv[0], file, ...words];
+  // Keeps compiled code in the temporary folder for the next start. If Node can't write there, it goes on without.
+  nodeModule.enableCompileCache();
   await import(pathToFileURL(file).href);
 }
 
 const [first, ...rest] = process.argv.slice(2);
-if (first === undefined) refuse(`Which tool do you want?\n\n${USAGE}`);
+const oldNode = oldNodeMessage(process.versions.node);
+if (oldNode) refuse(oldNode);
+else if (first === undefined) refuse(`Which tool do you want?\n\n${USAGE}`);
 else if (Object.hasOwn(TOOLS, first)) await run(first, rest);
 else if (first === 'help' && Object.hasOwn(TOOLS, rest[0] ?? '')) await run(rest[0], ['--help']);
 else if (['--help', '-h', 'help'].includes(first)) console.log(USAGE);

@@ -1,10 +1,11 @@
 // Checks Node, installs the npm packages, and finds the browsers and Go.
 // This file runs before any package is installed, so it uses only Node itself.
-import { spawn, spawnSync } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { oldNodeMessage } from '../bin/nodeVersion.js';
 import { isInstalled, lockGaps } from './lock.mjs';
 
 /** The folder of the repository. */
@@ -49,6 +50,18 @@ export function runTool(name, args, env = {}, nodeFlags = []) {
   return run(process.execPath, [...nodeFlags, toolPath(name), ...args], env);
 }
 
+/**
+ * Like `runTool`, but collects what the tool prints.
+ * @type {(name: string, args: string[]) => Promise<{ code: number | string, output: string }>}
+ */
+export function captureTool(name, args) {
+  return new Promise((done) =>
+    execFile(process.execPath, [toolPath(name), ...args], { cwd: ROOT }, (error, stdout, stderr) =>
+      done({ code: error ? (error.code ?? 1) : 0, output: (stdout + stderr).trim() }),
+    ),
+  );
+}
+
 function toolPath(name) {
   const packageOf = { tsc: 'typescript', biome: '@biomejs/biome', playwright: '@playwright/test' };
   const owner = packageOf[name] ?? name;
@@ -61,20 +74,9 @@ function readJson(path) {
   return JSON.parse(readFileSync(path, 'utf8'));
 }
 
-/**
- * The same range as `engines` in package.json, about which npm only warns.
- * @type {(version: string) => boolean}
- */
-export function isSupportedNode(version) {
-  return Number.parseInt(version, 10) >= 26;
-}
-
 function checkNode() {
-  if (isSupportedNode(process.versions.node)) return;
-  throw new SetupError(
-    `Raft Playground needs Node 26 or newer, and this is Node ${process.versions.node}.\n` +
-      'Install a current one from https://nodejs.org, and run the command again.',
-  );
+  const message = oldNodeMessage(process.versions.node);
+  if (message) throw new SetupError(message);
 }
 
 function checkLock(lock) {

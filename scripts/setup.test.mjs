@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isSupportedNode, ROOT, spawnArguments } from './setup.mjs';
+import { ROOT, spawnArguments } from './setup.mjs';
 import { bySuite } from './suites.ts';
 
 it('uses a shell only for npm on Windows', () => {
@@ -19,11 +19,11 @@ for (const [platforms, suite] of bySuite(['linux', 'win32'], (platform) => platf
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const [node, clone] = [join(folder, 'Program Files', basename(process.execPath)), join(folder, 'my clone')];
     const tool = join(clone, 'node_modules', 'tool');
-    for (const path of [join(clone, 'scripts'), tool]) mkdirSync(path, { recursive: true });
+    for (const path of [join(clone, 'scripts'), join(clone, 'bin'), tool]) mkdirSync(path, { recursive: true });
     // A copy of Node wouldn't find its shared libraries.
     symlinkSync(dirname(process.execPath), dirname(node), 'junction');
-    for (const name of ['setup.mjs', 'lock.mjs'])
-      copyFileSync(join(ROOT, 'scripts', name), join(clone, 'scripts', name));
+    for (const path of ['scripts/setup.mjs', 'scripts/lock.mjs', 'bin/nodeVersion.js', 'package.json'])
+      copyFileSync(join(ROOT, path), join(clone, path));
     writeFileSync(join(tool, 'package.json'), '{ "bin": "main.js" }');
     writeFileSync(join(tool, 'main.js'), 'console.log(JSON.stringify(process.argv.slice(2)))');
     const script = `import { runTool } from './scripts/setup.mjs';
@@ -33,9 +33,3 @@ for (const [platforms, suite] of bySuite(['linux', 'win32'], (platform) => platf
     const { stdout, status } = spawnSync(node, ['--input-type=module', '-e', script], { cwd: clone, encoding: 'utf8' });
     expect({ stdout: stdout.trim(), status }).toEqual({ stdout: '["one argument"]', status: 0 });
   });
-
-it('accepts the versions of Node that package.json names', () => {
-  expect(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).engines.node).toBe('>=26');
-  const versions = ['9.11.2', '20.19.0', '25.9.0', '26.0.0', '27.1.0'];
-  expect(versions.filter(isSupportedNode)).toEqual(['26.0.0', '27.1.0']);
-});

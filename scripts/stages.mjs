@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { canInstall, installPackages } from './apt.mjs';
-import { findChromium, findGo, HEADLESS_SHELL, ROOT, run, runTool, SetupError } from './setup.mjs';
+import { captureTool, findChromium, findGo, HEADLESS_SHELL, ROOT, run, runTool, SetupError } from './setup.mjs';
 import { playwrightTimes, slowestLines } from './slowest.mjs';
 import { failureLine, labsTally, playwrightTally, tallyOf, vitestTally } from './tally.mjs';
 
@@ -81,7 +81,15 @@ async function ensureChromium() {
 /** Parallel checkers repeat each other's work, which pays off only if cores are free. */
 const types = (context) => runAsOneTest(context, ['tsc', '-b', ...(context.sharesCores ? ['--singleThreaded'] : [])]);
 const lint = (context) => runAsOneTest(context, ['biome', 'check', '.'], ['oxlint', '--quiet']);
-const build = (context) => runAsOneTest(context, ['vite', 'build', '--logLevel', 'warn']);
+
+/** Builds the page. At this level Vite prints only warnings and errors, so any output is a failure. */
+async function build() {
+  const { output, code } = await captureTool('vite', ['build', '--logLevel', 'warn']);
+  if (code === 0 && output === '') return tallyOf(1);
+  console.error(output);
+  return tallyOf(0, [failureLine('vite build', code === 0 ? 'it printed a warning' : `exit status ${code}`)]);
+}
+
 /** Beside another stage, it prints only its failures and its summary. */
 const unit = (context) => vitest('unit', context, [`--reporter=${context.sharesCores ? 'minimal' : 'default'}`]);
 

@@ -20,7 +20,7 @@ jobs:
     runs-on: ubuntu-latest
     # `npm run setup` installs the browsers and Go as root on Debian.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # Browsers need more shared memory than a container has by default, and leave processes for init to collect.
       options: --init --shm-size=2g
     # About twice what the full breadth takes on two slow cores (CONTRIBUTING.md).

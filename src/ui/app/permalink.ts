@@ -14,12 +14,13 @@ import {
 } from '../../links/link.ts';
 import { findLinkMismatch } from '../../links/linkMoment.ts';
 import { isCurrentLink, type LinkedTexts, upgradeLink } from '../../links/linkTarget.ts';
+import { migrateLink } from '../../links/migration.ts';
 import { linkChecksum } from '../../links/packing.ts';
 import { questionIdOfLink } from '../../links/questionLink.ts';
 import { chartOfLink, decodeSheetLink, encodeSheetLink } from '../../links/sheetLink.ts';
 import { withoutAuthorsComments } from '../../links/studentLink.ts';
 import { NEVER, type StepIndex } from '../../model/base/ids.ts';
-import { ENGINE_VERSION, FIRST_ENGINE } from '../../model/base/version.ts';
+import { ENGINE_VERSION } from '../../model/base/version.ts';
 import type { Sheet } from '../../model/drawing/sheet.ts';
 import { type LinkProblem, mayBeNewer } from '../../model/problems/linkProblem.ts';
 import { countStops } from '../../model/scenario/director.ts';
@@ -187,9 +188,7 @@ export async function openLink(
   if (linked === null) return NOT_LOADED;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkError(target.error);
-  const isOld = target.link.engine >= FIRST_ENGINE && target.link.engine < ENGINE_VERSION && target.link.text !== '';
-  const link = isOld ? await withMigration(target.link) : target.link;
-  if (link === null) return NOT_LOADED;
+  const link = migrateLink(target.link);
   const read = scenarioOfLink(
     isBuiltInLectureLink(decoded.link) ? { ...link, text: withLectureMark(link.text) } : link,
   );
@@ -305,12 +304,6 @@ function loadLinkedTexts(): Promise<LinkedTexts | null> {
     ({ LINKED_TEXTS }) => LINKED_TEXTS,
     () => null,
   );
-}
-
-/** Loads the migration, and applies it. Returns null if the download fails. */
-async function withMigration(link: Link): Promise<Link | null> {
-  const migration = await import('../../links/migration.ts').catch(() => null);
-  return migration?.migrateLink(link) ?? null;
 }
 
 /** Returns the scenario in a link, or null if the link is invalid. */
