@@ -265,6 +265,54 @@ const BESIDE_CHROMIUM: Checks = {
     expect(row.filter((colour) => colour !== row.at(-1)).length / row.length).toBeGreaterThan(0.9);
   },
 
+  async 'typed words reach the text or nothing, after dialogs, Esc and Shift+Tab'({ driver, open, click, sees }) {
+    const look = () =>
+      driver.evaluate(() => {
+        const host = document.querySelector('.code-editor');
+        return {
+          text: host?.shadowRoot?.querySelector('.cm-content')?.textContent ?? '',
+          hasCursor: host !== null && document.activeElement === host,
+          hasDialog: document.querySelector('dialog[open]') !== null,
+        };
+      }, null);
+    async function expectWords(words: string, areInText: boolean): Promise<void> {
+      await expect.poll(look).toMatchObject({ hasCursor: areInText, hasDialog: false });
+      const { text } = await look();
+      await driver.type(words);
+      if (!areInText) await sees('.notice', 'Click the text to type');
+      await expect.poll(async () => (await look()).text.includes(words)).toBe(areInText);
+      expect(await look()).toMatchObject({ hasDialog: false, ...(!areInText && { text }) });
+    }
+    await open(`${ELECTED.link}&open=script`, '.code-editor');
+    await click('.code-editor');
+    await expectWords('#', true);
+
+    await click('.scenario-button');
+    await click('[role=menuitem]', 'Set up the cluster');
+    await sees('dialog[open]', 'Start new run');
+    await driver.press('Escape');
+    await expectWords('await', true);
+
+    await driver.press('Escape');
+    await expectWords('timber', false);
+    await driver.press('Shift+Tab');
+    await expectWords('bit', true);
+
+    await click('button', 'Speed and jumps');
+    await click('button', 'Breakpoints…');
+    await sees('dialog[open]', 'Breakpoints');
+    await driver.press('Escape');
+    await expectWords('twice', false);
+
+    // Until something is typed, Shift+Tab passes through the text, and doesn't change its indentation.
+    await click('.code-editor');
+    await driver.press('Escape');
+    await driver.press('Shift+Tab');
+    await expect.poll(look).toMatchObject({ hasCursor: true });
+    await driver.press('Shift+Tab');
+    await expect.poll(look).toMatchObject({ hasCursor: false });
+  },
+
   async 'a lesson runs in a sandboxed frame'({ open, click, sees }) {
     await open('./embed.html', '#events [data-raft="ready"]');
     await click('button', 'Next stop');
@@ -273,7 +321,7 @@ const BESIDE_CHROMIUM: Checks = {
 };
 
 /** These checks have found a fault of one browser, or are about what browsers do differently. */
-const IN_BOTH = /saved picture|diagram|strip|sandboxed|fingerprint|policy/;
+const IN_BOTH = /typed words|saved picture|diagram|strip|sandboxed|fingerprint|policy/;
 
 /** In the sample, Firefox and WebKit take turns with the other checks. Reload has failed only in WebKit. */
 function isInSample(browser: string, title: string, index: number): boolean {

@@ -26,6 +26,12 @@ export async function startWithPuppeteer(name: 'chrome' | 'firefox', executableP
     evaluate: (inPage, argument) => frame.evaluate(`(${inPage})(${JSON.stringify(argument)})`) as Promise<never>,
     clickAt: (x, y) => page.mouse.click(x, y),
     type: (text) => page.keyboard.type(text),
+    async press(key) {
+      if (key === 'Escape') return page.keyboard.press(key);
+      await page.keyboard.down('Shift');
+      await page.keyboard.press('Tab');
+      await page.keyboard.up('Shift');
+    },
     screenshot: () => page.screenshot({ encoding: 'base64' }),
     close: () => browser.close(),
   };

@@ -84,6 +84,9 @@ async function startSession(address: string, binary: string): Promise<Send> {
   return send;
 }
 
+/** WebDriver's characters for keys. */
+const KEY_CODES = { Escape: ['\uE00C'], 'Shift+Tab': ['\uE008', '\uE004'] };
+
 function driverOn(send: Send, stop: () => Promise<void>): Driver {
   const act = (source: object) => send<void>('POST', '/actions', { actions: [source] });
   return {
@@ -112,6 +115,15 @@ function driverOn(send: Send, stop: () => Promise<void>): Driver {
           { type: 'keyDown', value },
           { type: 'keyUp', value },
         ]),
+      }),
+    press: (key) =>
+      act({
+        type: 'key',
+        id: 'keyboard',
+        actions: [
+          ...KEY_CODES[key].map((value) => ({ type: 'keyDown', value })),
+          ...KEY_CODES[key].toReversed().map((value) => ({ type: 'keyUp', value })),
+        ],
       }),
     screenshot: () => send('GET', '/screenshot'),
     close: () => send<void>('DELETE', '').finally(stop),

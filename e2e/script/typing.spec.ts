@@ -1,23 +1,16 @@
-// An editor's text gets keys only while it has the focus. Beside it, letters are shortcuts only in the run's parts.
+// An editor's text gets keys only while it has the focus. Beside it, letters do nothing, and other keys work.
 import type { Locator, Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
+import { layers, textOf, typingHint, wholeText } from '../support/editorText.ts';
 import { momentAfter } from '../support/engine.ts';
 import { delayRequest, expect, type Playground, test } from '../support/fixtures.ts';
 
 const LINK = momentAfter('raft 1\nnodes 3\nawait leader\n', 'leader').link;
 
-const textOf = (page: Page) => page.locator('.cm-content');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name }).first();
 const lineNumber = (page: Page) => page.locator('.cm-lineNumbers .cm-gutterElement', { hasText: /^3$/ });
-const hint = (page: Page) => page.locator('.notice', { hasText: 'Click the text to type' });
-const layers = (page: Page) =>
-  page.locator('dialog[open], [role=dialog], [role=menu], :popover-open').filter({ visible: true });
-
-/** The editor draws only the lines in sight, so this reads its state. */
-const wholeText = (page: Page) =>
-  textOf(page).evaluate((text): string => Reflect.get(text, 'cmTile').root.view.state.doc.toString());
 
 async function closeWithEscape(page: Page): Promise<void> {
   await expect(page.locator(':popover-open').or(layers(page).and(page.locator(':focus-within')))).toBeVisible();
@@ -45,8 +38,8 @@ async function expectNothingButHint(page: Page): Promise<void> {
   const before = await wholeText(page);
   // A run that is still loading clears the notices.
   await expect(async () => {
-    await page.keyboard.type('it+?');
-    await expect(hint(page)).toHaveCount(1, { timeout: 1000 });
+    await page.keyboard.type('itb');
+    await expect(typingHint(page)).toHaveCount(1, { timeout: 1000 });
   }).toPass({ timeout: 20_000 });
   await expect(layers(page)).toHaveCount(0);
   expect(await wholeText(page)).toBe(before);
@@ -72,36 +65,17 @@ test('the cursor comes back after a menu, a dialog, and a control that isn’t t
     bringSearch();
   });
 
-  const names = ['Menu', 'Language', 'Share this moment', 'Open, save and more', 'Add a check', 'Add a bug'];
-  const openers = [...names, /^Speed and jumps/, /^View: /].map((name) => button(page, name));
-  for (const opener of [...openers, playground.scenarioButton, page.locator('.topbar-search')])
-    await test.step(`${opener}, and Escape`, async () => {
-      await opener.click();
-      await closeWithEscape(page);
-      await expectTyping(page);
-    });
-
-  await test.step('Ctrl+K, a server’s menu, and a dialog from a menu', async () => {
-    await page.keyboard.press('ControlOrMeta+k');
-    await closeWithEscape(page);
-    await expectTyping(page);
-    await playground.node('n1').click({ button: 'right' });
-    await closeWithEscape(page);
-    await expectTyping(page);
-    await playground.menu(/^Show help/);
-    await button(page, 'Close').click();
-    await expectTyping(page);
-  });
-
-  await test.step('a click beside a dialog, and a second click on a menu’s button', async () => {
-    await button(page, 'Share this moment').click();
-    await expect(layers(page)).toBeVisible();
-    await page.mouse.click(5, 300);
-    await expectTyping(page);
+  await test.step('a second click on a menu’s button, and a click into a field', async () => {
     await button(page, 'Open, save and more').click();
     await expect(page.getByRole('menu')).toBeFocused();
     await button(page, 'Open, save and more').click();
     await expect(textOf(page)).toBeFocused();
+    await button(page, 'Open, save and more').click();
+    await page.locator('.stage-frame input').click();
+    await expect(layers(page)).toHaveCount(0);
+    await playground.frames(3);
+    await expect(page.locator('.stage-frame input')).toBeFocused();
+    await textOf(page).focus();
   });
 
   await test.step('the editor’s controls, the top bar, a panel’s size and a notice', async () => {
@@ -135,7 +109,10 @@ test('the cursor comes back after a menu, a dialog, and a control that isn’t t
 });
 
 for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked button'])
-  test(`letters are shortcuts only in the run’s parts, in ${browser}`, async ({ playground, page }) => {
+  test(`signs are shortcuts wherever the focus is, and letters nowhere, in ${browser}`, async ({
+    playground,
+    page,
+  }) => {
     await playground.open(LINK);
     if (browser !== 'Chromium')
       await page.evaluate(() =>
@@ -155,6 +132,7 @@ for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked but
       await button(page, 'Share this moment').click();
       await closeWithEscape(page);
       await expectNothingButHint(page);
+      await expectShortcut(page);
     });
 
     const waysOut: Record<string, () => Promise<unknown>> = {
@@ -175,6 +153,7 @@ for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked but
         await textOf(page).focus();
         await leave();
         await playground.frames(2);
+        await expectNothingButHint(page);
         await expectShortcut(page);
         await page.keyboard.press('ControlOrMeta+k');
         await closeWithEscape(page);
@@ -184,7 +163,9 @@ for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked but
 
     await test.step('a hidden editor changes nothing, and one after a reload does', async () => {
       await button(page, 'Make the picture large').click();
-      await expectShortcut(page);
+      await playground.frames(2);
+      await page.keyboard.press('b');
+      await closeWithEscape(page);
       await button(page, 'Show all panels').click();
       await textOf(page).pressSequentially(' ');
       await page.reload();
@@ -201,7 +182,7 @@ test('the keyboard alone writes, crashes the leader, steps, and goes back to typ
   await expect(page.locator('.script-verdict')).toHaveAttribute('aria-busy', 'false');
   await page.keyboard.press('Escape');
   await expect(page.locator('.stage')).toBeFocused();
-  await page.keyboard.press('Shift+R');
+  await playground.command('crash leader');
   await expect(textOf(page)).toContainText('crash leader');
   const step = await playground.step();
   await page.keyboard.press('ArrowRight');
@@ -274,7 +255,7 @@ for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: AL
       const controls = [editor, TOP_BAR, run][rand(seed, 'place', i) % 3]!;
       const pressed = await pressOne(page, page.locator(controls), rand(seed, 'control', i));
       path.push(pressed.name);
-      hasCursor &&= controls !== run || pressed.opens;
+      hasCursor &&= controls !== run;
       const where = path.join(' → ');
 
       const before = await wholeText(page);
@@ -283,8 +264,7 @@ for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: AL
         expect(await wholeText(page), where).toMatch(/i Q ?\n *Q/);
         while ((await wholeText(page)).length > before.length) await page.keyboard.press('Backspace');
       } else {
-        // The help's key stands for the shortcuts, because it leaves the run alone. No shortcut has Q.
-        await test.step(where, () => (controls === run ? expectShortcut(page) : expectNothingButHint(page)));
+        await test.step(where, () => expectNothingButHint(page));
         // Enter would open the menu again.
         for (const key of ['Q', ' ', 'Q', 'Backspace', ' ', pressed.opens ? 'Q' : 'Enter', 'Q'])
           await page.keyboard.press(key);

@@ -6,7 +6,7 @@ import { capitalize } from '../../wording/text/richText.ts';
 import { notify } from '../session/notices.ts';
 import { pageStore, usePage } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
-import { enabledKeys } from './characterKeys.ts';
+import { isKeyOn } from './characterKeys.ts';
 import { shortcutText } from './shortcutText.ts';
 
 /** `children` replaces the label. Set `showsLabel` if it contains the label, which then names the button by itself. */
@@ -19,7 +19,7 @@ export function ActionButton(props: {
 }) {
   const { action, className = 'button', label = t(action.label), children, showsLabel = !children } = props;
   const reason = usePage((state) => action.unavailable?.(state) ?? null);
-  const key = usePage((state) => enabledKeys(action, state)[0]);
+  const key = usePage((state) => action.keys?.find((shortcut) => isKeyOn(shortcut, state)));
   const hint = key === undefined ? label : t`${label} (${shortcutText(key)})`;
   return (
     <button

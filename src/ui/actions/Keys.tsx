@@ -9,15 +9,16 @@ import { session } from '../app/pageSession.ts';
 import { focusSource } from '../browser/focusSource.ts';
 import { isComposing } from '../browser/isComposing.ts';
 import { releaseFocus } from '../browser/keepFocus.ts';
-import { focusPressedPart, isFocusAwayFromRun } from '../browser/runParts.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { notify } from '../session/notices.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
+import { isTextLetter } from './characterKeys.ts';
 import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
 import { ACTIONS, actionOfKey } from './registry.ts';
+import { shortcutText } from './shortcutText.ts';
 
 /** Elements that handle keys themselves while they have the focus. */
 const TEXT_INPUTS =
@@ -73,22 +74,13 @@ function isOnlyForPage(press: KeyboardEvent): boolean {
   );
 }
 
-/** Whether a letter, digit or sign may have been meant for an editor's text, and so must not be a shortcut. */
-function isStrayCharacter(press: KeyboardEvent): boolean {
-  if (!/^\S$/u.test(press.key) || press.ctrlKey || press.metaKey) return false;
-  return isFocusAwayFromRun() && isForPage(press);
-}
-
-function explainKeys(): void {
-  const title = pageStore.getState().hasCharacterKeys
-    ? t`Click the text to type, or the picture to use shortcuts`
-    : t`Click the text to type`;
-  notify(pageStore, {
-    tone: 'info',
-    title,
-    detail: t`Esc leads from the text to the run, and Shift+Tab back.`,
-    action: null,
-  });
+/** Shows a hint for a letter that is typed beside an editor's text. */
+function explainStrayLetter(press: KeyboardEvent): void {
+  const key = (press.shiftKey ? 'Shift+' : '') + press.key.toLowerCase();
+  const isStray = pageStore.getState().isEditorInSight && isTextLetter(key) && !press.ctrlKey && !press.metaKey;
+  if (!isStray || !isForPage(press)) return;
+  const detail = t`To act on the run, use the tools or ${shortcutText('$mod+k')}.`;
+  notify(pageStore, { tone: 'info', title: t`Click the text to type`, detail, action: null });
 }
 
 /** The chain of actions that wait for the engine; null if no action is waiting. */
@@ -119,10 +111,6 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
 export default function Keys(): null {
   useEffect(() => cancelMenuOfUsedKey(), []);
   useEffect(() => {
-    addEventListener('pointerup', focusPressedPart, true);
-    return () => removeEventListener('pointerup', focusPressedPart, true);
-  }, []);
-  useEffect(() => {
     const bindings: Record<string, (press: KeyboardEvent) => void> = {};
     for (const key of ACTIONS.flatMap(({ keys = [] }) => keys)) {
       bindings[key] = (event) => {
@@ -146,7 +134,10 @@ export default function Keys(): null {
       if (/^\W$/.test(key)) bindings[`[Control]+Alt+${key}`] = bindings[key];
     }
     const runShortcut = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
-    const handle = (press: KeyboardEvent): void => (isStrayCharacter(press) ? explainKeys() : runShortcut(press));
+    const handle = (press: KeyboardEvent): void => {
+      runShortcut(press);
+      explainStrayLetter(press);
+    };
     const handleAlone = (press: KeyboardEvent) => {
       if (!isOnlyForPage(press)) return;
       handle(press);

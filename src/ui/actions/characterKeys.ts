@@ -4,10 +4,9 @@ import type { PageState } from '../store/store.ts';
 /** Whether a shortcut in tinykeys notation types a letter, digit or sign. Space doesn't count. */
 export const isCharacterKey = (key: string): boolean => /^(Shift\+)?(.|NumpadAdd|NumpadSubtract)$/.test(key);
 
-/** The shortcuts of an action or menu item that are turned on. */
-export function enabledKeys(
-  { keys = [] }: { readonly keys?: readonly string[] | undefined },
-  { hasCharacterKeys }: Pick<PageState, 'hasCharacterKeys'>,
-): readonly string[] {
-  return hasCharacterKeys ? keys : keys.filter((key) => !isCharacterKey(key));
-}
+/** Whether a key is a letter that is off beside an editor, where it may be meant for the text. */
+export const isTextLetter = (key: string): boolean =>
+  /^(Shift\+)?\p{L}$/u.test(key) && !['k', 'Shift+n', 'Shift+f'].includes(key);
+
+export const isKeyOn = (key: string, { hasCharacterKeys, isEditorInSight }: PageState): boolean =>
+  (hasCharacterKeys || !isCharacterKey(key)) && !(isEditorInSight && isTextLetter(key));

@@ -8,7 +8,7 @@ import type { PageState } from '../store/store.ts';
 import type { Action, ActionGroup, MenuSection } from './action.ts';
 import { BLANK_ACTION } from './blankScreen.ts';
 import { BREAKPOINT_ACTIONS } from './breakpointActions.ts';
-import { isCharacterKey } from './characterKeys.ts';
+import { isCharacterKey, isKeyOn } from './characterKeys.ts';
 import { CLIENT_ACTIONS } from './clientActions.ts';
 import { CLUSTER_ACTIONS, CLUSTER_MENU } from './clusterActions.ts';
 import { LESSON_ACTIONS } from './lessonActions.ts';
@@ -97,7 +97,6 @@ const KEYED_ACTIONS = ACTIONS.filter(({ keys }) => keys).toSorted(
 
 /** A stray letter must not lead away from a question that counts. A goal is reached by acting. */
 function takesCharacterKey(action: Action, state: PageState): boolean {
-  if (!state.hasCharacterKeys) return false;
   if (action.group === 'page' || selectArea(state) !== 'learn' || countStops(state.scenario.script) === 0) return true;
   return !selectIsGraded(state) || (state.world !== null && isGoalOpen(state.world.director));
 }
@@ -105,7 +104,7 @@ function takesCharacterKey(action: Action, state: PageState): boolean {
 /** Returns the action that a key runs in this state. The keyboard, the help, the search and the menus all ask here. */
 export function actionOfKey(key: string, state: PageState): Action | undefined {
   const action = KEYED_ACTIONS.find((keyed) => keyed.keys?.includes(key) && isOffered(keyed, state));
-  if (!action || (action.group !== 'page' && !selectIsRunVisible(state))) return undefined;
+  if (!action || !isKeyOn(key, state) || (action.group !== 'page' && !selectIsRunVisible(state))) return undefined;
   return !isCharacterKey(key) || takesCharacterKey(action, state) ? action : undefined;
 }
 

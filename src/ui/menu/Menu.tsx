@@ -169,6 +169,9 @@ export function Menu({ target, x, y, close }: Props) {
       ? rare.map(answered)
       : [{ title: t`More`, actions: [moreLine(() => setShowsMore(true))] }]),
   ];
+  // A server's menu has its letters also beside an editor.
+  const keyState = target.kind === 'node' ? { ...pageStore.getState(), isEditorInSight: false } : pageStore.getState();
+  const keyOf = (item: MenuEntry): string | undefined => shortcutOf(item, keyState);
   const items = sections.flatMap(({ actions }) => actions);
   const now = items.find((item) => itemId(item) === activeId);
 
@@ -195,7 +198,7 @@ export function Menu({ target, x, y, close }: Props) {
 
   /** Escape, Tab, an item's key and a remote control close the menu immediately, so that the page gets the next key. */
   const onKeyDown = (press: ReactKeyboardEvent) => {
-    const byKey = items.find((item) => isKeyOf(press, item));
+    const byKey = items.find((item) => isKeyOf(press, keyOf(item)));
     const isRemote = isRemoteKey(press);
     if (!byKey && !isRemote && press.key !== 'Escape' && press.key !== 'Tab') return;
     press.preventDefault();
@@ -249,6 +252,7 @@ export function Menu({ target, x, y, close }: Props) {
               <ItemLine
                 key={item.id}
                 item={item}
+                shortcut={keyOf(item)}
                 onRun={(click) => {
                   // A click from the keyboard or a screen reader has no pointer press, and its `detail` is 0.
                   if (isPressed.current || click.detail === 0) run(item);
@@ -282,8 +286,7 @@ function Footer({ item }: { readonly item: MenuEntry | undefined }) {
 }
 
 /** Whether the pressed key is the item's shortcut. `Shift+X` matches the capital letter. */
-function isKeyOf({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, item: MenuEntry): boolean {
-  const shortcut = shortcutOf(item, pageStore.getState());
+function isKeyOf({ key, ctrlKey, metaKey, altKey }: ReactKeyboardEvent, shortcut: string | undefined): boolean {
   return key.length === 1 && !ctrlKey && !metaKey && !altKey && shortcut !== undefined && letterOf(shortcut) === key;
 }
 
@@ -299,8 +302,12 @@ const letterOf = (key: string) => (key.startsWith('Shift+') ? key.slice(6).toUpp
 
 const itemId = ({ id }: Pick<MenuEntry, 'id'>) => `menu-item-${id}`;
 
-function ItemLine({ item, onRun }: { readonly item: MenuEntry; readonly onRun: (click: ReactMouseEvent) => void }) {
-  const key = usePage((state) => shortcutOf(item, state));
+function ItemLine(props: {
+  readonly item: MenuEntry;
+  readonly shortcut: string | undefined;
+  readonly onRun: (click: ReactMouseEvent) => void;
+}) {
+  const { item, shortcut: key, onRun } = props;
   return (
     <MenuItem
       id={itemId(item)}

@@ -209,6 +209,7 @@ export interface PageState extends RunStory {
   readonly theme: Theme;
   /** Whether the shortcuts of one character work. */
   readonly hasCharacterKeys: boolean;
+  readonly isEditorInSight: boolean;
   readonly language: Language;
   /** What fills the page. */
   readonly screen: Screen;
@@ -310,6 +311,7 @@ export const createPageStore = () =>
         followedKey: '',
         theme: 'system',
         hasCharacterKeys: true,
+        isEditorInSight: false,
         language: 'en',
         screen: { kind: 'play' },
         drawing: null,

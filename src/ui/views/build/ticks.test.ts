@@ -37,6 +37,11 @@ it('gives a safe rule from 1.2.8 its tick', async () => {
   expect(await ticksFor({ code: { grantVote }, passed: { grantVote } })).toEqual(['grantVote']);
 });
 
+it('keeps a tick when white space is typed around the code', async () => {
+  const passed = { electionQuorum };
+  expect(await ticksFor({ code: { electionQuorum: ` ${electionQuorum}\n` }, passed })).toEqual(['electionQuorum']);
+});
+
 it('gives back the tick that 2.0.0 has refused, after more work there', async () => {
   const code = { electionQuorum, grantVote };
   expect(await ticksFor({ code, passed: code, checked: { electionQuorum } })).toEqual(['electionQuorum', 'grantVote']);

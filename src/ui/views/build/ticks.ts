@@ -9,13 +9,17 @@ import { type CheckedExercises, readCheckedExercises, saveExercises } from '../.
 
 type Codes = Omit<CheckedExercises, 'open'>;
 
+/** White space around the code doesn't count. */
+const isSameCode = (saved?: string, current?: string): boolean =>
+  saved !== undefined && saved.trim() === current?.trim();
+
 /** Whether the rule's current code has passed today's tests. */
 export const isFinished = ({ code, checked }: Codes, rule: UserRuleId): boolean =>
-  checked[rule] !== undefined && checked[rule] === code[rule]?.trimEnd();
+  isSameCode(checked[rule], code[rule]);
 
 /** Whether the rule's current code has passed some release's tests, but not yet this browser's check. */
 export const isUnchecked = (codes: Codes, rule: UserRuleId): boolean =>
-  codes.passed[rule] !== undefined && codes.passed[rule] === codes.code[rule]?.trimEnd() && !isFinished(codes, rule);
+  isSameCode(codes.passed[rule], codes.code[rule]) && !isFinished(codes, rule);
 
 /** Returns the only rules that may join other runs. Older code is left out, because the user can no longer see it. */
 export const finishedRules = (codes: Codes): UserRules =>

@@ -33,12 +33,14 @@ import { ExpectButton } from '../../widgets/ExpectButton.tsx';
 import type { CodeEditorHandle, HistoryText } from '../../widgets/editor/CodeEditor.tsx';
 import { breakpointGutter, setBreakpoints, unspokenResults } from '../../widgets/editor/lineResults.ts';
 import { ScriptEditor } from '../../widgets/editor/ScriptEditor.tsx';
+import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 import { ScriptMenu } from './ScriptMenu.tsx';
 import { SeedResults, useSeedTrials } from './SeedResults.tsx';
 import './editor.css';
 
 const selectHasDetailsAbove = (state: PageState): boolean => state.selection !== null || selectIsStepOpen(state);
-const selectWantsFocus = (state: PageState): boolean => selectSoughtInScript(state) === 'text';
+/** The text gets the cursor also before its menu opens, so that the cursor comes back from there. */
+const selectWantsFocus = (state: PageState): boolean => selectSoughtInScript(state) !== null;
 
 const selectAddedChecks = (state: PageState): number =>
   selectAnnotations(state).filter(({ line, action }) => line === 0 && action.do === 'expect').length;
@@ -118,7 +120,7 @@ export default function PlayScript(): ReactNode {
   const hasDetailsAbove = usePage(selectHasDetailsAbove);
   const cannotStep = check !== null && check.kind !== 'ran';
   return (
-    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-editor>
+    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-editor ref={watchEditor}>
       <OtherDraft />
       <ScriptEditor
         field={field}

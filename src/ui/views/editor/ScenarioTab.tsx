@@ -10,6 +10,7 @@ import { selectIsLoaded } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { writeScript } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
+import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 
 const PlayScript = lazyView(() => import('./PlayScript.tsx'));
 
@@ -24,5 +25,6 @@ export default function ScenarioTab(): ReactNode {
         <TextButton onClick={() => void openDefaultRun('play').then(writeScript)}>{t`New cluster`}</TextButton>
       </p>
     );
-  return isLoaded && <PlayScript fallback={<div data-editor />} />;
+  const loading = <div data-editor ref={watchEditor} />;
+  return isLoaded ? <PlayScript fallback={loading} /> : loading;
 }

@@ -71,7 +71,7 @@ export default function Help() {
                 checked={hasCharacterKeys}
                 onChange={({ target }) => pageStore.setState({ hasCharacterKeys: target.checked })}
               />
-              <span>{t`Use single-key shortcuts, such as W and ?`}</span>
+              <span>{t`Use single-key shortcuts, such as K and ?`}</span>
             </label>
           </section>
           {[...keysIn(pageStore.getState())].map(([group, rows]) => (

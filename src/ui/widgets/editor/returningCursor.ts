@@ -1,18 +1,19 @@
-// Gives an editor's text its cursor back after a menu, a dialog, or a click on a control that isn't the run's.
+// Gives an editor's text its cursor back after a press on the editor's controls or the top bar, and after the menus and
+// dialogs that follow it.
 
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { isBufferingForWidget } from '../../actions/pendingKeys.ts';
 import { isTab, mayOpenKeyboard } from '../../browser/focusSource.ts';
 import { isUsable } from '../../browser/keepFocus.ts';
 import { isFocusOutside } from '../../browser/moveFocus.ts';
-import { findRunPart } from '../../browser/runParts.ts';
+import { findRunPart, focusPressedPart } from '../../browser/runParts.ts';
 import { selectLanguage } from '../../store/selectors.ts';
 import { pageStore } from '../../store/store.ts';
 
-const MENUS = '[role=menu], [popover], .context-menu';
 const OPENERS = '[aria-haspopup], [popovertarget]';
+/** A wide page has the menu of scenarios beside the tools, and a phone has it in the top bar. */
 const RETURNING =
-  '[data-editor], #tab-scenario, .write-head, .exercises, .topbar, .notices, .pane-size, [role=separator]';
+  '[data-editor], #tab-scenario, .write-head, .exercises, .topbar, .scenario-button, .notices, .pane-size, [role=separator]';
 /** It leads to another screen, with another picture. */
 const OTHER_AREA = '.area:not([aria-current])';
 
@@ -33,25 +34,14 @@ function isLayerOpen(): boolean {
   return document.querySelector('dialog[open], :popover-open, [aria-haspopup=menu][aria-expanded=true]') !== null;
 }
 
-/** Whether a menu belongs to the picture, a tool, the playback controls or a view. */
-const isMenuOfRun = (menu: Element): boolean =>
-  menu.closest('.context-menu') !== null ||
-  findRunPart(document.querySelector(`[aria-controls="${menu.id}"]`) ?? menu) !== null;
-
-function leadsBackToText({ target, button }: MouseEvent): boolean {
-  if (!(target instanceof Element) || target.closest(OTHER_AREA)) return false;
-  const menu = target.closest(MENUS);
-  if (menu) return !isMenuOfRun(menu);
-  return button === 2 || target.closest(`dialog, [role=dialog], .backdrop, ${OPENERS}, ${RETURNING}`) !== null;
-}
-
 function returnCursor(): void {
   cancelAnimationFrame(frame);
   if (!isCursorAway) return;
   if (isLayerOpen()) return returnCursorSoon();
   isCursorAway = false;
-  // The user may have selected a message, to copy it.
-  if (!mayOpenKeyboard() && !isFocusOutside() && !getSelection()?.toString().trim()) findEditorInSight()?.focus();
+  // The user may have selected a message to copy it, or dismissed a menu with a click into a field.
+  if (getSelection()?.toString().trim() || document.activeElement?.matches('main :is(input, select)')) return;
+  if (!mayOpenKeyboard() && !isFocusOutside()) findEditorInSight()?.focus();
 }
 
 function returnCursorSoon(): void {
@@ -59,15 +49,10 @@ function returnCursorSoon(): void {
   frame = requestAnimationFrame(returnCursor);
 }
 
-function onPress(press: MouseEvent): void {
-  isCursorAway = hasCursor() && leadsBackToText(press);
-}
-
-/** A key chooses in a menu without a press, and in a server's menu without a click. */
-function onChoice(event: MouseEvent | KeyboardEvent): void {
-  const menu = event.target instanceof Element && event.target.closest(MENUS);
-  const isChoice = event instanceof MouseEvent || (pageStore.getState().contextMenu !== null && event.key.length === 1);
-  if (menu && isChoice && isMenuOfRun(menu)) isCursorAway = false;
+/** The first press decides. Those in the menus and dialogs that follow it change nothing. */
+function onPress({ target }: MouseEvent): void {
+  if (isLayerOpen() || !(target instanceof Element)) return;
+  isCursorAway = hasCursor() && target.closest(RETURNING) !== null && !target.closest(OTHER_AREA);
 }
 
 /** Shift+Tab leads back from where Escape has put the focus. The usual order would pass some twenty controls. */
@@ -96,8 +81,7 @@ addEventListener('keydown', onShiftTab, true);
 // A tap moves the focus only at its `mousedown`, and a separator has none.
 addEventListener('pointerdown', onPress, true);
 addEventListener('mousedown', onPress, true);
-addEventListener('click', onChoice, true);
-addEventListener('keydown', onChoice, true);
+addEventListener('pointerup', (press) => findEditorInSight() && focusPressedPart(press), true);
 addEventListener('pointerup', returnCursorSoon, true);
 // On a busy page, the next key can come before the next frame. A popover opens only after its click.
 addEventListener('keyup', returnCursor);
