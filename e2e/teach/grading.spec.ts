@@ -36,6 +36,25 @@ async function saveSheet(page: Page) {
   return readFileSync(await saved.path(), 'utf8');
 }
 
+test('a flagged score is entered only on request, and a sheet in a code page is refused', async ({
+  playground,
+  page,
+}) => {
+  await gradeClass(playground);
+  await drop(page, {
+    'eve_13_7_a.json': studentFile('Eve').replace('"choice": 1,', '"choice": 1, "isRight": false,'),
+    'book.csv': `${book('', '')}Eve,13,,\n`,
+  });
+  await expect(rows(page).filter({ hasText: 'Eve' })).toContainText('other run');
+  expect(await saveSheet(page)).toContain('Eve,13,,\n');
+  await button(page, 'Enter the flagged scores').click();
+  expect(await saveSheet(page)).toContain('Eve,13,,3\n');
+
+  const buffer = Buffer.from(book('', '').replace('Ada', 'Zoë'), 'latin1');
+  await page.locator('.grade-sheet input[type=file]').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
+  await expect(page.getByRole('alert')).toContainText('Line 2 of the sheet isn’t UTF-8');
+});
+
 test('a different grade stays in the sheet until the lecturer replaces it', async ({ playground, page }) => {
   await gradeClass(playground);
   expect(await saveSheet(page)).toBe(book('2.5', '3'));

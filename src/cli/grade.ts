@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { printable, printableJson } from '../files/printable.ts';
 import { ASSIGNMENT_IDS, type Assignment, builtInAssignment, ownAssignment } from '../homework/assignment.ts';
-import { gradeFiles, gradesTitle } from '../homework/grade.ts';
+import { gradeFiles, gradesTitle, hasFlaggedScore } from '../homework/grade.ts';
 import { gradesCsv, gradesJson } from '../homework/gradeTable.ts';
 import { GradingError } from '../homework/marks.ts';
 import { textOfLink } from '../links/link.ts';
@@ -35,9 +35,12 @@ const COMMAND = {
     column: optional('TITLE', String, "the gradebook's column, if it isn't named like the lesson"),
     out: optional('FILE', String, 'where the copy goes (default: beside the sheet, with -graded in its name)'),
     replace: flag('in the copy, replace grades that differ from the scores, which otherwise stay'),
+    'enter-flagged': flag(
+      'in the copy, also enter the scores that are flagged "other run", once you have checked them',
+    ),
   },
   notes: [
-    "Exit status: 0 if every file was graded, whatever the scores. 2 if a file wasn't, a grade is missing from the sheet,\na student may have seen another run, or the lesson can't be used.",
+    "Exit status: 0 if every file was graded, whatever the scores. 2 if a file wasn't, a grade is missing from the sheet,\na flagged score is left to check, or the lesson can't be used.",
   ],
 };
 
@@ -48,7 +51,7 @@ function readAssignment(name: string): Assignment {
     ` ${sentences("It isn't a built-in test, lesson or exercise either.", didYouMean(suggestWords(name, ASSIGNMENT_IDS)))}\nIds: ${ASSIGNMENT_IDS.join(', ')}.`;
   const isLink = looksLikeLink(name) && !existsSync(name);
   const text = isLink ? textOfLink(readLinkArgument(name)) : readFileText(name, SCENARIO_FILE_LIMIT, hint);
-  return ownAssignment(text) ?? { kind: 'lesson', scenario: parseScenarioFile(name, text) };
+  return ownAssignment(text, isLink) ?? { kind: 'lesson', scenario: parseScenarioFile(name, text) };
 }
 
 await runProgram(helpText(COMMAND), async (words) => {
@@ -56,8 +59,8 @@ await runProgram(helpText(COMMAND), async (words) => {
   const [lesson, ...paths] = operands;
   if (lesson === undefined || paths.length === 0) throw errorWithHelp(COMMAND, 'Name the lesson, and then the files.');
   if (values.csv && values.json) throw errorWithHelp(COMMAND, 'Choose either --csv or --json.');
-  if (values.sheet === null && ((values.column ?? values.out) !== null || values.replace))
-    throw errorWithHelp(COMMAND, '--column, --out and --replace need --sheet.');
+  if (values.sheet === null && ((values.column ?? values.out) !== null || values.replace || values['enter-flagged']))
+    throw errorWithHelp(COMMAND, '--column, --out, --replace and --enter-flagged need --sheet.');
   const assignment = readAssignment(lesson);
   const files = readHandInFiles(paths, [
     lesson,
@@ -76,6 +79,6 @@ await runProgram(helpText(COMMAND), async (words) => {
   const platform = grades.students.find(({ submitter }) => submitter)?.submitter?.platform;
   if (platform && !sheet)
     console.error(`To import the grades into ${platform}, export its sheet as CSV, and add --sheet FILE.`);
-  const isComplete = sheet?.fill(grades) ?? true;
-  return grades.notGraded.length === 0 && !grades.students.some(({ mayDiffer }) => mayDiffer) && isComplete ? 0 : 2;
+  const isComplete = sheet ? sheet.fill(grades) : !hasFlaggedScore(grades);
+  return grades.notGraded.length === 0 && isComplete ? 0 : 2;
 });

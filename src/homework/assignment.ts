@@ -13,7 +13,8 @@ import { namedQuiz } from '../links/namedQuiz.ts';
 import { formerRevision, lessonRevision } from '../links/studentLink.ts';
 import { needsMigration } from '../model/base/version.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
-import { parse } from '../scenario/parse.ts';
+import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
+import { parse, parseAnyLength } from '../scenario/parse.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
@@ -59,12 +60,16 @@ export function builtInAssignment(id: string): Assignment | null {
   return exercises.length > 0 ? { kind: 'exercises', exercises } : null;
 }
 
-/** Returns a lecturer's lesson, or null if it has errors. Students of earlier releases have seen its migrated version. */
-export function ownAssignment(written: string): Extract<Assignment, { kind: 'lesson' }> | null {
+/**
+ * Returns a lecturer's lesson, or null if it has errors. Students of earlier releases have seen its migrated version. A
+ * link's text was measured before its migration.
+ */
+export function ownAssignment(written: string, isFromLink = false): Extract<Assignment, { kind: 'lesson' }> | null {
+  if (!isFromLink && withLineFeeds(written).length > SCENARIO_LIMITS.text) return null;
   const text = migrateAnswered(withLineFeeds(written));
-  const read = parse(text);
+  const read = parseAnyLength(text);
   const migrated = migrateLesson(read.ok ? (read.scenario.source ?? text) : text);
-  const earlier = read.ok && migrated === read.scenario.source ? read : parse(migrated);
+  const earlier = read.ok && migrated === read.scenario.source ? read : parseAnyLength(migrated);
   if (!earlier.ok) return read.ok ? { kind: 'lesson', scenario: read.scenario } : null;
   if (!read.ok || earlier === read) return { kind: 'lesson', scenario: earlier.scenario };
   const versions = new Map([earlier.scenario, read.scenario].map((version) => [lessonRevision(version), version]));
@@ -120,6 +125,18 @@ export function versionsIn(
   const found = counted.filter(({ count }) => count > 0).sort((a, b) => a.count - b.count);
   if (found.length > 0) return found.map(({ scenario }) => scenario).reverse();
   return [scenarioFor(assignment, { seed: 1, revision: null }) as Scenario];
+}
+
+/** Each answer of each file asks, and finding out parses all versions of the lesson. */
+const builtInRevisions = new Map<string, boolean>();
+
+/** Whether a file is for a released version of a built-in lesson or test, however the lecturer has named that. */
+export function isBuiltIn(lesson: HandInLesson): boolean {
+  const fits = (assignment: Assignment | null): boolean =>
+    assignment !== null && !assignmentMismatch(assignment, lesson);
+  const key = JSON.stringify(lesson);
+  if (!builtInRevisions.has(key)) builtInRevisions.set(key, possibleIds(lesson).map(builtInAssignment).some(fits));
+  return builtInRevisions.get(key) === true;
 }
 
 /** Says why a file doesn't belong to the assignment. Returns null if it does. */

@@ -20,9 +20,9 @@ function fill(text: string, scores: Record<string, number>, name = 'Jo Doe', may
     sheet,
     obviousColumn(sheet, 'Votes') as GradeSheetColumn,
     { tasks: [1, 2, 3], students } as unknown as Grades,
-    mayReplace,
+    { mayReplace },
   );
-  return { ...filled, text: Buffer.from(filled.bytes).toString(), notes: filled.notes.map(({ message }) => message) };
+  return { ...filled, notes: filled.notes.map(({ message }) => message) };
 }
 
 const canvas = (
@@ -137,7 +137,7 @@ it.each([
   'Name,ID,Quiz\nA,1,',
   'Identifier,Name\nParticipant 1,A',
   'a,b,c\nn1,2,x',
-])('takes %j for no sheet', (text) => expect(readGradeSheet(Buffer.from(text))).toBeNull());
+])('takes %j for no sheet', (text) => expect(readGradeSheet(Buffer.from(text))).toMatch(/^This isn’t/));
 
 it('takes the maximum from a later row if the first has none', () => {
   expect(sheetOf(moodle().replace('3.00', '')).columns[0]?.maximum).toBe('3.00');
@@ -204,47 +204,39 @@ it.each(['', '0.00'])('says what the scores are out of if the maximum is %j', (m
   expect(fill(canvas('', '', maximum), { a_11_1_a: 1 }).summary).toContain('the scores are out of 3');
 });
 
-it.each([
-  [
-    'Canvas',
-    (a) => `Student,ID,Votes (71)\nPoints Possible,,3\n"M\xfcller, J\xf6rg",11,${a}\n`,
-    'mullerjorg_11_5_a.json',
-  ],
-  [
-    'Moodle',
-    (a) => `Identifier,"Full name",Group,Grade,"Maximum grade"\nParticipant 11,J\xf6rg M\xfcller,Red,${a},3\n`,
-    'Jörg Müller_11_assignsubmission_file/a.json',
-  ],
-] as [string, (grade: string) => string, string][])('fills a sheet of %s in a code page', (_, text, file) => {
-  const filled = (grade: string) => {
-    const sheet = readGradeSheet(Buffer.from(text(grade), 'latin1')) as GradeSheet;
-    const grades = { tasks: [1, 2, 3], students: [{ source: { file }, name: '', score: 2, outOf: 3 }] };
-    const { bytes } = fillSheet(sheet, sheet.columns[0] as GradeSheetColumn, grades as unknown as Grades);
-    return Buffer.from(bytes).toString('latin1');
-  };
-  expect(filled('')).toBe(text('2'));
-  // A word in GBK stays, as any word does.
-  expect(filled('\xc3\xe2\xbf\xbc')).toBe(text('\xc3\xe2\xbf\xbc'));
-});
+const umlauts = (grade: string) => `Student;ID;"Votes (71)"\r\nPoints Possible;;3\r\n"Müller, Jörg";11;${grade}\r\n`;
 
-it('finds a column and its maximum in a code page, and gives nobody another student’s grade', () => {
-  const read = (text: string) => readGradeSheet(Buffer.from(text, 'latin1')) as GradeSheet;
-  const book = read('Student,ID,\xdcbung 1 (1),\xdcbung 2 (2)\nPoints\xa0Possible,,"1\xa0000,00",3\nJo,11,,\n');
-  expect(pointsIn(columnNamed(book, 'Übung 1')?.maximum ?? '')).toBe(1000);
-  const sheet = read(
-    'Identifier,"Full name",Grade,"Maximum grade"\nParticipant 5,Ann A,,3\nParticipant 6,J\xf6rg M,,3\n',
-  );
-  const source = { file: 'Jörg M_5_assignsubmission_file/a.json' };
-  const grades = { tasks: [1, 2, 3], students: [{ source, name: '', score: 2, outOf: 3 }] } as unknown as Grades;
-  expect(fillSheet(sheet, sheet.columns[0] as GradeSheetColumn, grades).notes[0]?.message).toMatch(/another name/);
+it.each([
+  ['Windows-1252', Buffer.from(umlauts(''), 'latin1'), 3],
+  ['UTF-16 without a mark', Buffer.from(umlauts(''), 'utf16le'), 1],
+])('refuses a sheet in %s, and asks for the export', (_, bytes, line) => {
+  expect(readGradeSheet(bytes)).toMatch(new RegExp(`^Line ${line} .* as you downloaded it.*“CSV UTF-8”`));
 });
 
 it.each([
-  ['Lab 1\x962', 'Lab 1-2', true],
-  ['Lab 1\x962', 'Lab 12', false],
-  ['Raft \xd7\xf7\xd2\xb5\xd2\xbb', 'Raft 作业二', false],
-  ['Raft \xb8\xb8', 'Raft 选举', false],
-])('takes the column %s of a code page for “%s”: %s', (title, lesson, isTaken) => {
-  const sheet = readGradeSheet(Buffer.from(`Student,ID,${title} (1)\nJo,11,\n`, 'latin1')) as GradeSheet;
-  expect(obviousColumn(sheet, lesson) !== null).toBe(isTaken);
+  ['UTF-8', Buffer.from(`\uFEFF${umlauts('')}`)],
+  ['UTF-16LE', Buffer.from(`\uFEFF${umlauts('')}`, 'utf16le')],
+  ['UTF-16BE', Buffer.from(`\uFEFF${umlauts('')}`, 'utf16le').swap16()],
+])('keeps the mark, the cells, the separator, the quotes and the line ends of a sheet in %s', (_, bytes) => {
+  const sheet = readGradeSheet(bytes) as GradeSheet;
+  const students = [{ source: { file: 'mullerjorg_11_5_a.json' }, name: '', score: 2, outOf: 3 }];
+  const { text } = fillSheet(sheet, sheet.columns[0]!, { tasks: [1, 2, 3], students } as unknown as Grades);
+  expect(text).toBe(`\uFEFF${umlauts('2')}`);
+});
+
+it('takes a title of question marks for words that were lost', () => {
+  const sheet = sheetOf('Student,ID,Raft ?? (1)\nJo,11,\n');
+  expect([obviousColumn(sheet, 'Raft'), columnNamed(sheet, 'Raft ??')?.index]).toEqual([null, 2]);
+});
+
+it.each([
+  ['Ne', '2', 1],
+  ['Ja', '2', 0],
+  ['', '2', 0],
+  ['Nein', '', 0],
+])('with the word %j for a lock, enters %j, and warns %i times', (word, grade, warnings) => {
+  const sheet = (cell: string) =>
+    `ID,Název,Známka,Nejvyšší,Lze změnit\nÚčastník11,Jan,${cell},3,${word}\nÚčastník12,Eva,${cell},3,${word}`;
+  const { text, summary } = fill(sheet(''), { Jan_11_assignsubmission_file_a: 2, Eva_12_assignsubmission_file_a: 2 });
+  expect([text, summary.split('Moodle skips locked rows').length - 1]).toEqual([sheet(grade), warnings]);
 });

@@ -4,10 +4,10 @@ import { sentences } from '../wording/text/richText.ts';
 import { type GradedStudent, type Grades, otherRunText } from './grade.ts';
 import { type GradeSheet, type GradeSheetColumn, maximumProblem, pointsIn } from './gradeSheet.ts';
 import { matchRows } from './matchRows.ts';
-import { asciiPart, isLatin, isReadable, saveAsUtf8Text } from './sheetText.ts';
 
 export interface FilledSheet {
-  readonly bytes: Uint8Array<ArrayBuffer>;
+  /** The copy, to be written as UTF-8. */
+  readonly text: string;
   readonly summary: string;
   /** What the lecturer should look at before the import. */
   readonly notes: readonly { readonly file: string; readonly message: string }[];
@@ -26,30 +26,14 @@ const titleKey = (text: string): string =>
       .match(/\p{L}|\p{N}+/gu) ?? []
   ).join(' ');
 
-/** The length of the longest stretch of characters beyond ASCII, or of the `?` that Excel writes for them. */
-const longestGap = (text: string): number =>
-  (text.match(/(?:[^ -~]|\?)+/g) ?? []).reduce((longest, gap) => Math.max(longest, gap.length), 0);
-
-/** What can't be read of a title may hide the name's accented letters and one sign, but no further word. */
-function isTitled(title: string, name: string): boolean {
-  if (title.includes('??') && !name.includes('??')) return false;
-  if (isReadable(title)) return titleKey(title) === titleKey(name);
-  const hidesWord = !isLatin(name) || longestGap(title) > longestGap(name) + 1;
-  return !hidesWord && titleKey(asciiPart(title)) === titleKey(asciiPart(name));
-}
-
-/** Returns the one column with this title or Canvas's `(id)`, or both. Returns null if there are none or several. */
+/** Returns the one column with this title, with or without Canvas's `(id)`. Returns null if there are none or several. */
 export function columnNamed({ columns }: GradeSheet, name: string): GradeSheetColumn | null {
-  const [first, second] = columns.filter(({ title }) => {
-    const [, bare = title, id] = /^(.*)(\(\d+\))$/s.exec(title) ?? [];
-    return name === title || name === id || isTitled(title, name) || isTitled(bare, name);
-  });
+  // Excel writes `??` for words that a code page lacks.
+  const isTitled = (title: string): boolean =>
+    titleKey(title) === titleKey(name) && (name.includes('??') || !title.includes('??'));
+  const [first, second] = columns.filter(({ title }) => isTitled(title) || isTitled(title.replace(/\(\d+\)$/, '')));
   return second ? null : (first ?? null);
 }
-
-/** Returns advice if the lecturer has to choose among titles that can't all be read. */
-export const adviseOnTitles = ({ columns }: GradeSheet): string | false =>
-  columns.some(({ title }) => !isReadable(title)) && saveAsUtf8Text();
 
 /** Returns null if the lecturer has to choose. A worksheet of Moodle is for one assignment, and doesn't name it. */
 export const obviousColumn = (sheet: GradeSheet, lessonTitle: string): GradeSheetColumn | null =>
@@ -59,13 +43,13 @@ export const filledSheetName = (name: string): string => name.replace(/(\.\w+)?$
 
 /**
  * If the column has another maximum than the homework, the scores are scaled to it. A different grade in a cell may be
- * the lecturer's correction, so it stays unless `mayReplace`.
+ * the lecturer's correction, so it stays unless `mayReplace`. A score whose run is in doubt needs `entersFlagged`.
  */
 export function fillSheet(
   sheet: GradeSheet,
   column: GradeSheetColumn,
   { tasks, students }: Grades,
-  mayReplace: boolean = false,
+  { mayReplace = false, entersFlagged = false } = {},
 ): FilledSheet {
   const { index, title, maximum } = column;
   const problem = maximumProblem(column);
@@ -92,14 +76,12 @@ export function fillSheet(
       const name = student.name || student.id;
       const old = sheet.csv.rows[row]?.[index] ?? '';
       const isDifferent = /\p{N}/u.test(old) && pointsIn(old) !== points;
-      if (mayDiffer) skip(otherRunText());
-      else if (student.lock === 'unreadable')
-        skip(sentences(t`The sheet may say that this grade is locked.`, saveAsUtf8Text()));
-      else if (student.lock)
+      if (mayDiffer && !entersFlagged) skip(otherRunText());
+      else if (student.lock === 'locked')
         skip(t`The grade of “${name}” can’t be changed. Unlock it in Moodle’s gradebook, or remove its override.`);
       else if (students.some((other, k) => pointsOf(other) !== points && rows[k]?.includes(student)))
         skip(t`Another file of this student has another score. Remove one, or enter the grade yourself.`);
-      else if (/\p{L}/u.test(old) || !isReadable(old)) skip(t`The cell says “${old}”, which stays.`);
+      else if (/\p{L}/u.test(old)) skip(t`The cell says “${old}”, which stays.`);
       else if (isDifferent && !mayReplace) {
         differing.add(row);
         skip(t`“${name}” already has the grade ${old}, which stays. The file has earned ${points}.`);
@@ -112,19 +94,22 @@ export function fillSheet(
           differing.add(row);
           notes.push({ file, message: t`${points} replaces the grade ${old}.` });
         }
+        if (mayDiffer) notes.push({ file, message: t`Entered, although the student may have seen another run.` });
         if (isEdited) notes.push({ file, message: t`Entered, although the file was edited after it was saved.` });
       }
     }
   }
   const [filled, all] = [entered.size, sheet.students.length];
   return {
-    bytes: sheet.csv.withChanges([...entered].map(([row, text]) => ({ row, column: index, text }))),
+    text: sheet.csv.withChanges([...entered].map(([row, text]) => ({ row, column: index, text }))),
     summary: sentences(
       t`Grades entered in the column “${title}”: ${filled} of ${all}.`,
       !problem &&
         !pointsIn(maximum) &&
         t`The sheet gives it no maximum above 0, so the scores are out of ${tasks.length}.`,
       outOf !== tasks.length && t`Its maximum is ${outOf}, so the scores out of ${tasks.length} are scaled to that.`,
+      sheet.students.some(({ row, lock }) => lock === 'unknown' && entered.has(row)) &&
+        t`The grader can’t tell from the sheet’s words which grades are locked. Moodle skips locked rows.`,
     ),
     notes,
     isComplete,

@@ -86,14 +86,6 @@ it('keeps the marks of release 1.0.0 for both texts of the first lesson', async 
   expect(await student(earlierLesson, assignment)).toMatchObject({ score: 2, outOf: 2, remarks: [] });
 });
 
-it('names another version only if moves from it have failed', async () => {
-  const remarksOn = async (text: string) => (await student(text))?.remarks.join();
-  const older = (text: string) => text.replace(/"engine": \d+/, '"engine": 6');
-  expect(await remarksOn(older(goal('@1 heal')))).toContain('another version');
-  for (const text of [goal('@1 heal'), older(goal()), older(studentFile('Ada'))])
-    expect(await remarksOn(text)).not.toContain('another version');
-});
-
 it('gives every file a row, and marks a shared name, a second file and an edit until the cause is removed', async () => {
   const grades = await grade({
     'a (1).json': studentFile('ada '),
@@ -271,7 +263,7 @@ describe('files', () => {
     ['"raft-playground-homework"', /cut off or changed/],
     [Buffer.from([0x89, 0x50, 0, 0, 0, 0xff, 1]), /^Line 1: /],
     [good + ' '.repeat(1_000_000), /at most 1 MB/],
-    [good.replace('"version": 1', '"version": 2'), /newer version/],
+    [good.replace('"version": 2', '"version": 3'), /newer version/],
     [good.replace('"choice": 1', '"choice": "1"'), /“answers\.0\.choice” is damaged/],
     [studentFile(' '), /“name” is damaged/],
     [goal('@500 crash n9'), /The move “@500 crash n9” is damaged/],

@@ -1,25 +1,25 @@
 // Grades the files of a class against the lecturer's assignment. The page and the shell both use this.
 
-import { hasInexactLine } from '../links/formerRun.ts';
+import { hasChangedLine } from '../links/changedLines.ts';
 import { migrateMoves } from '../links/migration.ts';
-import { ENGINE_VERSION, LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../model/base/version.ts';
-import { withoutLinesByHand } from '../model/scenario/byHand.ts';
+import { ENGINE_VERSION } from '../model/base/version.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
-import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { scenarioText } from '../translations/scenarioText.ts';
 import { t } from '../translations/translate.ts';
 import { OWN_RULE_TITLES } from '../wording/rules/ruleTitles.ts';
+import { sentences } from '../wording/text/richText.ts';
 import {
   type Assignment,
   assignmentMismatch,
   assignmentTitle,
   currentLesson,
+  isBuiltIn,
   scenarioFor,
   versionsIn,
 } from './assignment.ts';
 import { type HandInFile, type Submitter, submittersOf } from './classFiles.ts';
-import type { HandIn, HandInLesson } from './handIn.ts';
+import type { HandIn, HandInAnswer, HandInLesson } from './handIn.ts';
 import { markExercise } from './markExercise.ts';
 import { type GradingEngine, GradingError, type Mark, markAnswer, solutionMoves } from './marks.ts';
 
@@ -36,7 +36,7 @@ export interface GradedStudent {
   readonly source: HandInFile;
   readonly submitter: Submitter | null;
   readonly isEdited: boolean;
-  /** The student may have seen another run than the one that was graded, so no sheet gets the score. */
+  /** The student may have seen another run than the one that was graded, so a sheet gets the score only on request. */
   readonly mayDiffer: boolean;
   readonly score: number;
   /** How many tasks the student's version of the lesson has. */
@@ -48,7 +48,7 @@ export interface GradedStudent {
 }
 
 export const otherRunText = (): string =>
-  t`The student used an earlier version of Raft Playground, which may have shown another run. The score is for today’s run, so check it, or grade the file with that version.`;
+  t`The student may have seen another run than the one that was graded, so check the score.`;
 
 export interface Grades {
   readonly title: string;
@@ -57,6 +57,8 @@ export interface Grades {
   readonly students: readonly GradedStudent[];
   readonly notGraded: readonly { readonly source: HandInFile; readonly message: string }[];
 }
+
+export const hasFlaggedScore = ({ students }: Grades): boolean => students.some(({ mayDiffer }) => mayDiffer);
 
 export function withoutFile(grades: Grades, removed: HandInFile): Grades {
   const isOther = ({ source }: { readonly source: HandInFile }) => source !== removed;
@@ -89,9 +91,7 @@ export function gradesTitle(assignment: Assignment, files: readonly HandInFile[]
 interface Marking {
   readonly tasks: readonly Task[];
   /** Gives one mark for each task, or null if the student's version lacks it, and a remark if that version has other tasks. */
-  readonly marksOf: (
-    handIn: HandIn,
-  ) => Promise<{ marks: readonly (Mark | null)[]; remarks: readonly string[]; mayDiffer: boolean }>;
+  readonly marksOf: (handIn: HandIn) => Promise<{ marks: readonly (Mark | null)[]; remarks: readonly string[] }>;
 }
 
 /** Throws if the assignment can't be graded. */
@@ -103,7 +103,6 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
       marksOf: async ({ code }) => ({
         marks: await inTurn(exercises, (one) => markExercise(engine, one, code[one.rule]?.trimEnd() ?? '')),
         remarks: [],
-        mayDiffer: false,
       }),
     };
   }
@@ -119,27 +118,21 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
   return {
     tasks,
     async marksOf(handIn) {
-      const lesson = scenarioFor(assignment, currentLesson(assignment, handIn)) ?? example;
+      const named = currentLesson(assignment, handIn);
+      const lesson = scenarioFor(assignment, named) ?? example;
       const labels = labelledTasks(lesson).map(({ label }) => label);
       if (labels.length === 0)
         throw new GradingError(t`The lesson has no question and no goal, so there is nothing to grade.`);
       const solution = lesson === example ? exampleSolution : await solutionMoves(engine, lesson);
-      let mayDiffer = hasInexactMigration(lesson, handIn);
       const marks = await inTurn(lessonTasks(lesson.script), async ({ kind, stop }) => {
         const answer = handIn.answers.find((one) => one.stop === stop);
         if (!answer) return { result: 'skipped' };
         const moves = migrateMoves(answer.moves, handIn.engine, lesson.setup);
-        const isOld = (answer.engine ?? handIn.engine) <= LAST_FAULTY_ENGINE;
-        const replayToStop: GradingEngine['replayToStop'] = async (...request) => {
-          const replay = await engine.replayToStop(...request);
-          mayDiffer ||= isOld && typeof replay !== 'string' && replay.isCorrected === true;
-          return replay;
-        };
-        return markAnswer({ ...engine, replayToStop }, lesson, solution, kind, { ...answer, moves });
+        const mark = await markAnswer(engine, lesson, solution, kind, { ...answer, moves });
+        return { ...mark, doubt: findDoubt(mark, answer, lesson, { ...handIn, lesson: named }) };
       });
       return {
         marks: tasks.map(({ label }) => marks[labels.indexOf(label)] ?? null),
-        mayDiffer,
         remarks:
           taskKinds(lesson) === taskKinds(example)
             ? []
@@ -149,12 +142,17 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
   };
 }
 
-/** Whether a file from before engine 10 depends on a line that the migration can't repeat. */
-function hasInexactMigration(lesson: Scenario, { engine, answers }: HandIn): boolean {
-  const old = answers.filter((answer) => needsMigration(answer.engine ?? engine));
-  if (old.length === 0) return false;
-  const moves = old.flatMap((answer) => answer.moves);
-  return hasInexactLine([scenarioSourceText(withoutLinesByHand(lesson)), 'by hand', ...moves].join('\n'));
+/** Returns why the student's page may have judged an answer otherwise than the replay, or null. */
+function findDoubt(mark: Mark, answer: HandInAnswer, lesson: Scenario, handIn: HandIn): string | null {
+  const { isRight, moves, engine = handIn.engine } = answer;
+  if (isRight === (mark.result === 'right')) return null;
+  if (isRight) return t`The student’s page judged this right, but the replay judges it wrong.`;
+  if (isRight === false) return t`The student’s page judged this wrong, but the replay judges it right.`;
+  if (engine > ENGINE_VERSION) return t`The answer is from a newer version of Raft Playground.`;
+  // builtInRuns.test.ts shows that the built-in lessons have kept their runs, but not for moves that fail today.
+  const isExempt = mark.remark === undefined && isBuiltIn(handIn.lesson);
+  if (!hasChangedLine(isExempt ? null : lesson, moves, engine)) return null;
+  return t`The answer is from an earlier version of Raft Playground, in which a line may have meant something else.`;
 }
 
 async function inTurn<T>(items: readonly T[], mark: (item: T) => Promise<Mark>): Promise<Mark[]> {
@@ -190,31 +188,22 @@ export async function gradeFiles(
     const { handIn, isEdited } = read;
     const mismatch = assignmentMismatch(assignment, currentLesson(assignment, handIn));
     if (mismatch !== null) throw new GradingError(mismatch);
-    const { marks, remarks: aboutVersion, mayDiffer } = await marksOf(handIn);
-    // A goal has a remark if its moves have failed. Moves that reach their goals need no warning about the version.
-    const haveMovesFailed = handIn.answers.some(({ moves }) => moves.length > 0) && marks.some((mark) => mark?.remark);
-    const remarks = [
-      ...aboutVersion,
-      ...(mayDiffer ? [otherRunText()] : []),
-      ...(haveMovesFailed && (handIn.engine < LAST_MIGRATED_ENGINE || handIn.engine > ENGINE_VERSION)
-        ? [t`The moves are from another version of Raft Playground, so their replay may differ.`]
-        : []),
-      ...marks.flatMap((mark, i) => {
-        const remark = mark?.remark;
-        return remark ? [t`${tasks[i]?.label ?? ''}: ${remark} [as remark on a task]`] : [];
-      }),
-    ];
+    const { marks, remarks: aboutVersion } = await marksOf(handIn);
+    const remarks = marks.flatMap((mark, i) => {
+      const remark = sentences(mark?.doubt, mark?.remark);
+      return remark ? [t`${tasks[i]?.label ?? ''}: ${remark} [as remark on a task]`] : [];
+    });
     const results = marks.map((mark) => mark?.result ?? null);
     const score = results.filter((result) => result === 'right').length;
     students.push({
       name: tidyName(handIn.name),
       source,
       isEdited,
-      mayDiffer,
+      mayDiffer: marks.some((mark) => mark?.doubt),
       score,
       outOf: results.filter((result) => result !== null).length,
       results,
-      remarks,
+      remarks: [...aboutVersion, ...remarks],
     });
   }
 

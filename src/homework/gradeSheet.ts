@@ -2,9 +2,9 @@
 // worksheet (mod/assign/gradingtable.php).
 
 import { type CsvDocument, readCsv } from '../files/csvDocument.ts';
+import { decodeText, encodingOf } from '../files/decodeText.ts';
 import { t } from '../translations/translate.ts';
 import type { Platform } from './classFiles.ts';
-import { mayBeSame, mayLackLetters, readablePart } from './sheetText.ts';
 
 export const MAX_SHEET_BYTES = 5_000_000;
 
@@ -20,8 +20,8 @@ export interface GradeSheetStudent {
   readonly id: string;
   /** Empty if the sheet has no names. */
   readonly name: string;
-  /** Moodle doesn't import a locked row's grade. */
-  readonly lock?: 'locked' | 'unreadable' | undefined;
+  /** Moodle doesn't import a locked row's grade. `unknown`: the sheet says it in a word that we don't know. */
+  readonly lock?: 'locked' | 'unknown' | undefined;
 }
 
 export interface GradeSheet {
@@ -36,22 +36,27 @@ export interface GradeSheet {
 
 /** Reads `2`, `2.50`, `2,50` and `1,000.00`, also in full-width characters. Returns NaN for anything else. */
 export function pointsIn(cell: string): number {
-  const digits = readablePart(cell)
+  const digits = cell
     .replace(/[\uff0c-\uff19]/g, (wide) => wide.normalize('NFKC'))
     .replace(/[.,\s](?=\d{3}[.,])/, '')
     .replace(',', '.');
   return /^\d+(\.\d+)?$/.test(digits) ? Number(digits) : Number.NaN;
 }
 
-/** Returns null if the file is neither platform's sheet. */
-export function readGradeSheet(bytes: Uint8Array): GradeSheet | null {
-  if (bytes.length > MAX_SHEET_BYTES) return null;
+/** Returns a message if the file is neither platform's sheet, or is in a code page. */
+export function readGradeSheet(bytes: Uint8Array): GradeSheet | string {
+  if (bytes.length > MAX_SHEET_BYTES) return notASheetText();
+  const decoded = decodeText(bytes);
+  if (!decoded.ok)
+    return t`Line ${decoded.line} of the sheet isn’t UTF-8, so it can’t be read. Use the export as you downloaded it, or else save the sheet as “CSV UTF-8”.`;
+  // The copy keeps the byte order mark and the line ends, which `decodeText` drops.
+  const text = new TextDecoder(encodingOf(bytes), { ignoreBOM: true }).decode(bytes);
   for (const separator of [',', ';', '\t'] as const) {
-    const csv = readCsv(bytes, separator);
+    const csv = readCsv(text, separator);
     const sheet = csv && (canvasSheet(csv) ?? moodleSheet(csv));
     if (sheet && sheet.students.length > 0) return sheet;
   }
-  return null;
+  return notASheetText();
 }
 
 export const notASheetText = (): string =>
@@ -66,17 +71,17 @@ export const maximumProblem = ({ title, maximum }: GradeSheetColumn): string | n
     ? t`The maximum of the column “${title}” is “${maximum}”, which can’t be read. Write it as a plain number, such as 10.`
     : null;
 
-/** Under “Grade can be changed”, in the lecturer's language. The last is 否. */
+/** Under “Grade can be changed”, in the lecturer's language. The last words are 否 and 是. */
 const NO = ['no', 'non', 'não', 'nein', 'nee', 'nej', 'nie', 'нет', 'いいえ', '\u5426'];
+const YES = ['yes', 'oui', 'sim', 'sí', 'sì', 'ja', 'tak', 'да', 'はい', '\u662f'];
 
 function readLock(cells: readonly string[]): GradeSheetStudent['lock'] {
-  if (cells.some((cell) => NO.includes(cell.toLowerCase()))) return 'locked';
-  const mayBeNo = (cell: string): boolean => NO.some((word) => mayLackLetters(cell, word) && mayBeSame(cell, word));
-  return cells.some(mayBeNo) ? 'unreadable' : undefined;
+  const words = cells.filter(Boolean).map((cell) => cell.toLowerCase());
+  if (words.some((word) => NO.includes(word))) return 'locked';
+  return words.length === 0 || words.some((word) => YES.includes(word)) ? undefined : 'unknown';
 }
 
-const indexOf = (cells: readonly string[], title: RegExp): number =>
-  cells.findIndex((cell) => title.test(readablePart(cell)));
+const indexOf = (cells: readonly string[], title: RegExp): number => cells.findIndex((cell) => title.test(cell));
 
 /** A row with more cells than the header has a separator in a cell, so its columns can't be trusted. */
 function studentsBelow(

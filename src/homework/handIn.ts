@@ -10,7 +10,7 @@ import { encodingProblemText } from '../wording/problems/encoding.ts';
 /** The value of the file's first field, `format`, which identifies the file. */
 export const HAND_IN_FORMAT = 'raft-playground-homework';
 
-const HAND_IN_VERSION = 1;
+const HAND_IN_VERSION = 2;
 
 export const HAND_IN_LIMITS = { bytes: 1_000_000, nameChars: 100 } as const;
 
@@ -35,6 +35,8 @@ const AnswerSchema = v.object({
   choice: v.optional(integer(1)),
   /** All moves from the lesson's start until then, as lines of `by hand`. Earlier goals decide what the cluster looks like. */
   moves: v.array(v.string()),
+  /** The verdict of the student's page. It earns no point. Absent in version 1, and if the page couldn't check the answer. */
+  isRight: v.optional(v.boolean()),
   /**
    * The engine that showed the task, if it's older than the file's. The moves have the file's meanings all the same.
    */
@@ -59,7 +61,12 @@ export const EXERCISES_LESSON = { id: 'exercises', title: '', revision: null, se
 
 /** Shows an edit with a text editor. It's no signature: anybody can compute it. Spaces and the order of fields don't matter. */
 function checksumOf({ name, lesson, answers, code }: HandIn): string {
-  const tries = answers.map(({ stop, choice, moves }) => [stop, choice, moves]);
+  const tries = answers.map(({ stop, choice, moves, isRight }) => [
+    stop,
+    choice,
+    moves,
+    ...(isRight === undefined ? [] : [isRight]),
+  ]);
   const values = [name, lesson.id, lesson.revision, lesson.seed, tries, Object.entries(code).sort()];
   return linkChecksum(JSON.stringify(values).normalize());
 }

@@ -34,6 +34,8 @@ export class GradingError extends Error {}
 export interface Mark {
   readonly result: 'right' | 'wrong' | 'skipped';
   readonly remark?: string;
+  /** Why the student may have seen another result. */
+  readonly doubt?: string | null;
 }
 
 const markOf = (isRight: boolean): Mark => ({ result: isRight ? 'right' : 'wrong' });

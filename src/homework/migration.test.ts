@@ -1,23 +1,20 @@
 // Homework from before engine 10 keeps its grades, although lines of its lesson mean something else today.
 
 import { expect, it } from 'vitest';
-import { LONG } from '../../scripts/suites.ts';
 import { startGradingEngine } from '../cli/grade/localEngine.ts';
 import { builtInScenario } from '../content/builtInScenario.ts';
-import { LESSONS, QUIZ_CHAPTERS } from '../content/lessons/lessons.ts';
-import { buildQuiz } from '../content/lessons/quiz.ts';
-import { QUIZ_EDITIONS } from '../content/lessons/quizParts.ts';
-import { runTrial } from '../engine/trials/trial.ts';
+import { LESSONS } from '../content/lessons/lessons.ts';
 import { DEFAULT_LINK_VIEW } from '../links/link.ts';
-import { LINKED_TEXTS } from '../links/linkedTexts.ts';
 import { migrateLesson, migrateLink } from '../links/migration.ts';
 import { lessonRevision, textRevision } from '../links/studentLink.ts';
+import { ENGINE_VERSION } from '../model/base/version.ts';
 import { lessonTasks } from '../model/scenario/director.ts';
+import { printUserCommand } from '../scenario/print.ts';
 import { withoutComments } from '../scenario/sourceText.ts';
-import { ownAssignment } from './assignment.ts';
+import { builtInAssignment, ownAssignment } from './assignment.ts';
 import { fillSheet } from './fillSheet.ts';
 import { gradeFiles } from './grade.ts';
-import { readGradeSheet } from './gradeSheet.ts';
+import { type GradeSheet, readGradeSheet } from './gradeSheet.ts';
 import { gradesJson } from './gradeTable.ts';
 import { handInText, readHandIn } from './handIn.ts';
 import { solutionMoves } from './marks.ts';
@@ -77,14 +74,6 @@ it('moves keep their meaning', async () => {
   expect([await scoreOf(LESSON, LESSON, 9, 2, moves), await scoreOf(LESSON, LESSON, 10, 1, moves)]).toEqual([2, 1]);
 });
 
-it.each([
-  [8, true],
-  [9, false],
-])('blames failed moves on engine %i: %s', async (version, isBlamed) => {
-  const { students } = await gradeOne(LESSON, LESSON, version, 2, ['@2500 crash n1']);
-  expect(students[0]?.remarks.join().includes('The moves are from another version')).toBe(isBlamed);
-});
-
 it('a lesson’s file with a line that is an error today still grades the old files', async () => {
   const lesson = `${LESSON}stop the leader\n`;
   expect(await scoreOf(lesson, lesson, 9, 2)).toBe(1);
@@ -99,10 +88,11 @@ it.each([
   const lesson = LESSON.replace('await leader', `await leader\n${line}`);
   for (const given of version === 9 ? [lesson, migrateLesson(lesson)] : [lesson]) {
     const grades = await gradeOne(given, lesson, version, 2);
-    const sheet = readGradeSheet(Buffer.from('Identifier,Full name,Grade\nP 1,A,'))!;
-    const { isComplete, bytes } = fillSheet(sheet, sheet.columns[0]!, grades);
+    const sheet = readGradeSheet(Buffer.from('Identifier,Full name,Grade\nP 1,A,')) as GradeSheet;
+    const { isComplete, text } = fillSheet(sheet, sheet.columns[0]!, grades);
+    expect(fillSheet(sheet, sheet.columns[0]!, grades, { entersFlagged: true }).text).toMatch(/,\d$/);
     expect(gradesJson(grades).students[0]?.remarks.join().includes('another run')).toBe(isFlagged);
-    expect([isComplete, /,\d$/.test(Buffer.from(bytes).toString())]).toEqual([!isFlagged, !isFlagged]);
+    expect([isComplete, /,\d$/.test(text)]).toEqual([!isFlagged, !isFlagged]);
   }
 });
 
@@ -111,48 +101,26 @@ const lessonAfter = (lines: string) =>
   `raft 1\n${lines.replaceAll(' / ', '\n')}\nquestion Ready? {\n  choice Yes\n    correct\n    because It is.\n  choice No\n    because It is.\n}\nreveal\n`;
 
 it.each([
-  ['wait 5 / let a = any server / let b = any server', true],
-  ['wait 5 / let a = any server / wait 1 / let b = any server', false],
-  ['nodes 3  spares 6 / await leader / crash any 2 followers', true],
-  ['await leader / crash any follower', false],
-  ['nodes 1 / await leader / restart leader / await new leader', true],
-  ['await leader / wait 100 / timeout n3 / await new leader', true],
-  ['await leader / wait 100 / timeout n3 / wait 100 / crash old leader', true],
-  ['await leader / crash leader / await new leader / restart old leader / await logs agree', false],
-  ['await leader / crash leader / await new leader / restart old leader / wait 500 / transfer old leader', true],
-  ['await leader / crash followers / if logs agree { heal }', true],
-  ['await leader / expect not new leader / if leader n1 { await new leader }', false],
-])('after %s, a file of engine 10 is flagged: %s', async (lines, isFlagged) => {
+  ['wait 5 / let a = any server', 10],
+  ['wait 5..9', 10],
+  ['choose { 50% { heal } }', 10],
+  ['await leader / crash minority', 10],
+  ['await leader / repeat 1 { crash any follower }', 10],
+  ['await leader / restart leader / await new leader', 10],
+  ['await leader / crash leader / restart old leader', 10],
+  ['shards 6  groups 2  nodes 3 / await leader / crash leader of 100 / if new leader of 101 { heal }', 10],
+  ['await leader / if not logs agree { heal }', 10],
+  ['await leader / if committed x=none on 1 { heal }', 9],
+  ['await leader / call c1 vput x 1 0', 8],
+  ['await leader / if appends once { heal }', 8],
+  ['await leader / if followers.term > 0 { heal }', 7],
+  ['await leader / if leader.term > n1.term { heal }', 6],
+  ['await leader / wait 5 / note "any new leader" / expect not new leader / always no violation', 6],
+])('after %s, a file without verdicts is flagged up to engine %i', async (lines, lastEngine) => {
   const lesson = lessonAfter(lines);
-  const flags = [10, 11].map(async (version) => (await gradeOne(lesson, lesson, version, 1)).students[0]?.mayDiffer);
-  expect(await Promise.all(flags)).toEqual([isFlagged, false]);
-});
-
-it.each([
-  ['let a = any server', 'let b = any server'],
-  ['choose { 1% { wait 0 } }', 'choose { 50% { let b = 1 } }'],
-])('flags “%s” before “%s” only if the second choice has changed', async (first, second) => {
-  const found = new Set<boolean>();
-  for (let seed = 1; seed <= 16; seed++) {
-    const lesson = (line: string) => lessonAfter(`nodes 3  seed ${seed} / wait 5 / ${line} / ${second}`);
-    const run = (line: string) => runTrial(builtInScenario(`${lesson(line)}end`), { until: null }).world;
-    // A line that draws nothing leaves the second choice as engine 10 made it.
-    const isChanged = String(run(first).director.names.b) !== String(run('let a = 0').director.names.b);
-    expect((await gradeOne(lesson(first), lesson(first), 10, 1)).students[0]?.mayDiffer).toBe(isChanged);
-    found.add(isChanged);
-  }
-  expect(found.size).toBe(2);
-});
-
-it.each([
-  ['reach n1.role = down\n  reach new leader', false],
-  ['reach new leader\n  reach leader != n1', false],
-  ['reach n1.role = down', false],
-  ['reach new leader\n  reach n2.role != down', true],
-])('with the goal “%s”, a file of engine 10 is flagged: %s', async (reach, isFlagged) => {
-  const lesson = `${lessonAfter('timeout n1 / await leader')}goal Go. {\n  ${reach}\n  solve crash n1\n}\n`;
-  const [student] = (await gradeOne(lesson, lesson, 10, 1, ['@1000 crash n1'])).students;
-  expect(student).toMatchObject({ score: 2, mayDiffer: isFlagged });
+  const engines = Array.from({ length: ENGINE_VERSION - 5 }, (_, i) => i + 7);
+  const flags = engines.map(async (version) => (await gradeOne(lesson, lesson, version, 1)).students[0]?.mayDiffer);
+  expect(await Promise.all(flags)).toEqual(engines.map((version) => version <= lastEngine || version > ENGINE_VERSION));
 });
 
 it.each([9, 10])(
@@ -178,16 +146,21 @@ it('flags an answer from engine 10 in a later file', async () => {
   expect(students).toMatchObject([{ score: 1, isEdited: false, mayDiffer: true }]);
 });
 
-it('flags no built-in lesson or test', LONG, async () => {
-  const tests = QUIZ_CHAPTERS.flatMap(({ id }) => QUIZ_EDITIONS.map((edition) => buildQuiz(id, 1, edition)));
-  for (const { text } of [...LESSONS.flatMap(({ id }) => LINKED_TEXTS[id] ?? []), ...tests]) {
-    const lesson = builtInScenario(text);
-    const last = lessonTasks(lesson.script).at(-1);
-    if (!last || lesson.setup.job) continue;
-    const userCommands = await solutionMoves(engine, lesson);
-    const replay = await engine.replayToStop({ ...lesson, userCommands }, last.stop, 60_000);
-    expect(replay, lesson.title).not.toHaveProperty('isCorrected');
-  }
+it.each([
+  ['its solution', [], false],
+  ['a move that fails today', ['@9000 heal'], true],
+  ['a random move', ['@9000 crash any follower'], true],
+])('after %s, a file of engine 10 for a built-in lesson is flagged: %s', async (_, moves, isFlagged) => {
+  const { id, text } = LESSONS.find((lesson) => lesson.id === 'after-a-crash')!;
+  const lesson = builtInScenario(text);
+  const first = printUserCommand((await solutionMoves(engine, lesson))[0]!);
+  const answers = [
+    { stop: lessonTasks(lesson.script)[0]!.stop, moves: moves.length > 0 ? moves : [first], engine: 10 },
+  ];
+  const named = { id, title: lesson.title, revision: lessonRevision(lesson), seed: 1 };
+  const read = readHandIn(Buffer.from(handInText({ name: 'A', lesson: named, answers, code: {} })));
+  for (const assignment of [builtInAssignment(id)!, ownAssignment(text)!])
+    expect((await gradeFiles(assignment, [{ file: 'a.json', read }], engine)).students[0]?.mayDiffer).toBe(isFlagged);
 });
 
 it.each([

@@ -12,8 +12,7 @@ import type { Breakpoint } from '../model/scenario/breakpoint.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import { FOR_LECTURE_LINE, FOR_STUDENTS_LINE } from '../scenario/forStudents.ts';
-import { type ParseResult, parse } from '../scenario/parse.ts';
-import { MAX_REWRITTEN_CHARS, sentLength } from '../scenario/sentLength.ts';
+import { type ParseResult, parseAnyLength } from '../scenario/parse.ts';
 import { scenarioSourceText } from '../scenario/sourceText.ts';
 import { decodeChartFields, encodeChartFields } from './chartFields.ts';
 import { decodeBreakpoints, encodeBreakpoints } from './linkBreakpoints.ts';
@@ -26,6 +25,9 @@ export const LINK_VERSION = 1;
 
 /** The longest accepted fragment: enough for a scenario of maximum length that doesn't compress. */
 export const MAX_FRAGMENT_CHARS = 4 * SCENARIO_LIMITS.text;
+
+/** A text up to this length is unpacked, so that the message can say that it's too long, and not damaged. */
+const MAX_UNPACKED_CHARS = 50 * SCENARIO_LIMITS.text;
 
 /** What a link may add to a preset's text: the mark for students or for a lecture, and the user's commands. */
 const ADDED_TO_PRESET = new RegExp(
@@ -129,11 +131,11 @@ export function decodeLink(hash: string): DecodedLink {
   const texts =
     s === undefined
       ? candidateDecodings(t ?? '')
-      : [decompressText(s, MAX_REWRITTEN_CHARS)].filter((text) => text !== null);
+      : [decompressText(s, MAX_UNPACKED_CHARS)].filter((text) => text !== null);
   if (texts.length === 0) return damaged({ code: s === undefined ? 'text-cut' : 'bad-packing' });
   const text = chooseScenarioText(texts, k);
   if (text === undefined) return damaged({ code: 'text-changed' });
-  if (sentLength(text) > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
+  if (text.length > SCENARIO_LIMITS.text) return damaged({ code: 'text-too-long' });
   if (p === null && text === '') return withoutScenario(Object.keys(fields));
   return {
     ok: true,
@@ -170,7 +172,7 @@ export const revisionOf = (text: string): string => linkChecksum(text);
 
 /** Parses a link's scenario. A link from outside must go through `upgradeLink` first. */
 export function scenarioOfLink(link: Pick<Link, 'preset' | 'text'>): ParseResult {
-  return parse(textOfLink(link));
+  return parseAnyLength(textOfLink(link));
 }
 
 /** Returns the full text of a link's scenario, even if it has errors. */

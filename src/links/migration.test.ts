@@ -10,10 +10,9 @@ import { stateFingerprint } from '../engine/base/stateFingerprint.ts';
 import { runTrial } from '../engine/trials/trial.ts';
 import { DEFAULT_SETUP, SCENARIO_LIMITS } from '../model/scenario/setup.ts';
 import { parse } from '../scenario/parse.ts';
-import { MAX_REWRITTEN_CHARS, sentLength } from '../scenario/sentLength.ts';
 import { withoutComments } from '../scenario/sourceText.ts';
 import { formerScript } from './formerScripts.fixture.ts';
-import { DEFAULT_LINK_VIEW, decodeLink, encodeLink } from './link.ts';
+import { DEFAULT_LINK_VIEW, decodeLink, encodeLink, type Link, scenarioOfLink } from './link.ts';
 import { LINKED_TEXTS } from './linkedTexts.ts';
 import { keepsFormerRun, migrateLesson, migrateLink, migrateMoves, migrateText } from './migration.ts';
 import { formerRevision, lessonRevision } from './studentLink.ts';
@@ -61,12 +60,19 @@ it('accepts a text of exactly the largest size', () => {
   expect([parse(text).ok, decodeLink(encodeLink(link)).ok]).toEqual([true, true]);
 });
 
-it('refuses more than the migration can write, whatever its comments say', () => {
-  const text = (length: number) => `raft 1\n${'  # was: wait 1'.padStart(length - 7)}`;
-  expect([sentLength(text(MAX_REWRITTEN_CHARS)), sentLength(text(MAX_REWRITTEN_CHARS + 1))]).toEqual([
-    'raft 1\nwait 1'.length,
-    MAX_REWRITTEN_CHARS + 1,
-  ]);
+it('refuses a longer text, whatever its comments say', () => {
+  const text = `raft 1\n${'wait 1;'.repeat(15_000)}wait 1  # was: 2`;
+  const link = { engine: 11, preset: null, text, cursor: null, view: DEFAULT_LINK_VIEW, fingerprint: null };
+  expect(parse(text)).toMatchObject({ errors: [{ code: 'long-scenario', count: text.length }] });
+  expect(JSON.stringify(decodeLink(encodeLink(link)))).toContain('text-too-long');
+});
+
+it('opens a preset’s link that asks by hand whether a server was answered', () => {
+  const decoded = decodeLink('#v=1&e=10&r=jfJD&p=first-election&k=NeOG&s=g6sBlXIoUQ00Chj7AA');
+  const link = migrateLink((decoded as { link: Link }).link);
+  expect(link.preset).toBe('first-election');
+  expect(link.text).toContain('@500 expect now >= 0  # was: @500 expect answered n1');
+  expect(scenarioOfLink(link).ok).toBe(true);
 });
 
 it('applies the limit on size to the text as it was sent', () => {
@@ -80,8 +86,7 @@ it('applies the limit on size to the text as it was sent', () => {
     fingerprint: null,
   });
   expect(link.text.length).toBeGreaterThan(SCENARIO_LIMITS.text);
-  expect(parse(link.text).ok).toBe(true);
-  expect(decodeLink(encodeLink({ ...link, engine: 10 }))).toMatchObject({ link: { text: link.text } });
+  expect(scenarioOfLink(link).ok).toBe(true);
   expect(parse(link.text + '# A comment.\n'.repeat(8000))).toMatchObject({ errors: [{ code: 'long-scenario' }] });
 });
 
@@ -126,19 +131,18 @@ eadfcc e4ee3c 64307e 62d390 2ca336 1e1d50 7eb0f2 85e025 0cf5be c63a86 f3e5de 1e1
   .split(/\s/)
   .map((fingerprint, i) => [i + 1, fingerprint] as const);
 
+/** The scripts in which engine 11 has corrected a draw, such as that of a spare as `any follower`. */
+const CORRECTED_DRAWS: readonly number[] = [6, 30, 34, 46, 94, 106, 110, 120, 122, 169];
+
 for (const [cases, suite] of bySuite(FINGERPRINTS, ([number]) => number <= 30))
   it(`${cases.length} random scripts keep their runs, and a second migration changes nothing`, suite, () => {
-    let compared = 0;
     for (const [number, fingerprint] of cases) {
       const text = migrateText(formerScript(number));
       const { world } = runTrial(builtInScenario(text), { until: { tick: 2400 } });
       expect(migrateText(text)).toBe(text);
-      // Engine 11 has corrected some draws, such as that of a spare as `any follower`.
-      if (world.director.draws.isCorrected) continue;
-      expect(stateFingerprint(world).slice(0, 6), text).toBe(fingerprint);
-      compared++;
+      const isSame = stateFingerprint(world).slice(0, 6) === fingerprint;
+      expect(isSame, `${number}: ${text}`).toBe(!CORRECTED_DRAWS.includes(number));
     }
-    expect(compared).toBeGreaterThan(cases.length / 2);
   });
 
 it('changes no text that was ever built in', LONG, () => {

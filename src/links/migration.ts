@@ -2,7 +2,7 @@
 // then, and each becomes a line that spells its old meaning out. docs/reference/upgrading.md lists them.
 
 import type { Process } from '../model/base/ids.ts';
-import { FIRST_ENGINE, LAST_FAULTY_ENGINE, needsMigration } from '../model/base/version.ts';
+import { FIRST_ENGINE, needsMigration } from '../model/base/version.ts';
 import type { Command, Selector, SelectorList } from '../model/scenario/command.ts';
 import {
   baseSelector,
@@ -17,25 +17,30 @@ import { countStops } from '../model/scenario/director.ts';
 import { processesOf } from '../model/scenario/processes.ts';
 import type { Setup } from '../model/scenario/setup.ts';
 import { withNamesForDraws } from '../scenario/conditions.ts';
-import { listCommandPhrases, listPhrases, parse, setupsOf } from '../scenario/parse.ts';
+import { listCommandPhrases, listPhrases, parseAnyLength, setupsOf } from '../scenario/parse.ts';
 import { printCommand } from '../scenario/printCommand.ts';
 import { printCondition } from '../scenario/printCondition.ts';
 import { printSelection } from '../scenario/printValues.ts';
 import { type Phrase, setupCounts } from '../scenario/reader.ts';
-import { WAS_COMMENT } from '../scenario/sentLength.ts';
 import { applyEdits, type Edit, withoutComments } from '../scenario/sourceText.ts';
 import { hasInexactLine, INEXACT_LINE, listVariables, textBefore, type Variables } from './formerRun.ts';
 import { type Link, textOfLink } from './link.ts';
 import { formerRevision, textRevision, withFormerRevision, withKeptRevision } from './studentLink.ts';
 
+/** The last engine that accepted `answered n1`. */
+const LAST_ANSWERED_ENGINE = 10;
+
 /** The link must have gone through `upgradeLink`. No built-in text needs a rewrite, so a preset keeps its id. */
-export function migrateLink(stored: Link): Link {
-  const mayNameServers = stored.preset === null && stored.engine >= FIRST_ENGINE && stored.engine <= LAST_FAULTY_ENGINE;
-  const link = mayNameServers ? { ...stored, text: migrateAnswered(stored.text) } : stored;
-  if (!needsMigration(link.engine) || link.text === '') return link;
-  if (link.preset === null) return { ...link, text: migrateLesson(link.text) };
-  const presetLines = textOfLink({ ...link, text: '' }).split('\n').length;
-  return { ...link, text: migrateText(textOfLink(link)).split('\n').slice(presetLines).join('\n') };
+export function migrateLink(link: Link): Link {
+  const { engine, preset, text } = link;
+  if (engine < FIRST_ENGINE || engine > LAST_ANSWERED_ENGINE || text === '') return link;
+  if (preset === null) {
+    const answered = migrateAnswered(text);
+    return { ...link, text: needsMigration(engine) ? migrateLesson(answered) : answered };
+  }
+  const answered = withoutAnsweredServers(textOfLink(link));
+  const lines = (needsMigration(engine) ? migrateText(answered) : answered).split('\n');
+  return { ...link, text: lines.slice(textOfLink({ preset, text: '' }).split('\n').length).join('\n') };
 }
 
 /**
@@ -44,7 +49,7 @@ export function migrateLink(stored: Link): Link {
  */
 export function migrateAnswered(text: string): string {
   const migrated = withoutAnsweredServers(text);
-  const read = migrated === text ? null : parse(migrated);
+  const read = migrated === text ? null : parseAnyLength(migrated);
   if (!read?.ok || countStops(read.scenario.script) === 0) return migrated;
   return withKeptRevision(read.scenario, unparsedRevision(text));
 }
@@ -67,9 +72,9 @@ function withoutAnsweredServers(text: string): string {
 /** Like `migrateText`, but a lesson that changes also names its former revision, which its students' files have. */
 export function migrateLesson(text: string): string {
   const migrated = migrateText(text);
-  const read = migrated === text ? null : parse(migrated);
+  const read = migrated === text ? null : parseAnyLength(migrated);
   if (!read?.ok || countStops(read.scenario.script) === 0) return migrated;
-  const original = parse(text);
+  const original = parseAnyLength(text);
   const former = original.ok ? formerRevision(original.scenario) : unparsedRevision(text);
   const marked = withFormerRevision(read.scenario, former).source ?? migrated;
   return hasInexactLine(text) ? `${marked.trimEnd()}\n${INEXACT_LINE}\n` : marked;
@@ -111,7 +116,7 @@ function withSendersWords(explicit: string, sent: string): string {
   const commented = sent.split('\n').map((sentLine, i) => {
     const line = lines[i] ?? '';
     const words = sentLine.slice(0, sentLine.length - (line.length - (bareLines[i]?.length ?? 0))).trim();
-    return line === sentLine ? line : `${line.trimEnd()}${WAS_COMMENT}${words}`;
+    return line === sentLine ? line : `${line.trimEnd()}  # was: ${words}`;
   });
   return commented.join('\n');
 }

@@ -38,7 +38,6 @@ import {
   unexpectedToken,
 } from './reader.ts';
 import { checkProcessId, isSelectorStart } from './selectors.ts';
-import { sentLength } from './sentLength.ts';
 import { readSetupLine, SETUP_WORDS, type SetupParseState } from './setupLines.ts';
 import { normalizeCharacters } from './spelling.ts';
 import {
@@ -62,6 +61,14 @@ export type ParseResult =
 
 /** Parses a scenario and fills in defaults. Line numbers start at 1. */
 export function parse(text: string): ParseResult {
+  const most = SCENARIO_LIMITS.text;
+  const count = withLineEnds(text).length;
+  if (count <= most) return parseAnyLength(text);
+  return { ok: false, errors: [{ line: 1, column: 1, length: 1, code: 'long-scenario', most, count }] };
+}
+
+/** Like `parse`, for a text that was measured when it came in. A link's migration may have made it longer since. */
+export function parseAnyLength(text: string): ParseResult {
   const read = parseWithParts(text);
   return read.ok ? { ok: true, scenario: read.scenario } : read;
 }
@@ -69,10 +76,10 @@ export function parse(text: string): ParseResult {
 type ParseResultWithParts =
   (Extract<ParseResult, { ok: true }> & { readonly parts: readonly TextPart[] }) | Extract<ParseResult, { ok: false }>;
 
-/** Like `parse`, but also returns the positions of the parts of the text that can be edited separately. */
+/** Like `parseAnyLength`, but also returns the positions of the parts of the text that can be edited separately. */
 export function parseWithParts(written: string, completions: Set<string> | null = null): ParseResultWithParts {
   const whole = withLineEnds(written);
-  const text = sizeError(whole) ?? extractScenario(whole);
+  const text = lineCountError(whole) ?? extractScenario(whole);
   if (typeof text !== 'string') return { ok: false, errors: [text] };
   const { result: first, varied } = parseRow(text, 0, completions);
   if (!first.ok || varied.length === 0) return first;
@@ -157,7 +164,7 @@ export function listCommandPhrases(text: string, setup: Setup): readonly Phrase[
 /** Returns the keywords that can follow `text`, for autocompletion. The list is empty where free text is expected. */
 export function completionsAfter(text: string): readonly string[] {
   const words = new Set<string>();
-  parseWithParts(`${text}?`, words);
+  if (text.length <= SCENARIO_LIMITS.text) parseWithParts(`${text}?`, words);
   return [...words].filter((word) => /^[a-z]/.test(word));
 }
 
@@ -185,7 +192,7 @@ export function readAlone<T>(
   setup: Setup,
   read: (reader: Reader) => T,
 ): { ok: true; value: T } | { ok: false; error: ScenarioError } {
-  const tooLong = sizeError(text);
+  const tooLong = lineCountError(text);
   if (tooLong) return { ok: false, error: tooLong };
   const reader = createReader(text, setupCounts(setup), SCRIPT_WORDS);
   reader.names = null;
@@ -224,11 +231,9 @@ function hasHeader(text: string): boolean {
   return acceptWord(reader, 'raft') && /^\d+$/.test(takeToken(reader).text) && isAtEnd(reader);
 }
 
-/** Returns an error if the text is too large. This check runs first, to limit the parser's work. */
-function sizeError(text: string): ScenarioError | null {
+/** Returns an error if the text has too many lines. This check runs first, to limit the parser's work. */
+function lineCountError(text: string): ScenarioError | null {
   const first = { line: 1, column: 1, length: 1 };
-  const count = sentLength(text);
-  if (count > SCENARIO_LIMITS.text) return { ...first, code: 'long-scenario', most: SCENARIO_LIMITS.text, count };
   const lines = text.split('\n').length;
   return lines > SYNTAX_LIMITS.lines ? { ...first, code: 'many-lines', most: SYNTAX_LIMITS.lines, count: lines } : null;
 }

@@ -2,16 +2,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { printable, printableLines } from '../../files/printable.ts';
-import { adviseOnTitles, columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../homework/fillSheet.ts';
-import type { Grades } from '../../homework/grade.ts';
-import {
-  MAX_SHEET_BYTES,
-  maximumProblem,
-  notASheetText,
-  readGradeSheet,
-  scaleText,
-} from '../../homework/gradeSheet.ts';
-import { sentences } from '../../wording/text/richText.ts';
+import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../homework/fillSheet.ts';
+import { type Grades, hasFlaggedScore } from '../../homework/grade.ts';
+import { MAX_SHEET_BYTES, maximumProblem, readGradeSheet, scaleText } from '../../homework/gradeSheet.ts';
 import { UsageError } from '../shell/program.ts';
 import { readFileBytes } from '../shell/readFile.ts';
 
@@ -26,26 +19,34 @@ export const sheetPaths = (name: string, out: string | null): [string, string] =
 /** Throws a UsageError, before anything is graded, if the sheet can't be used. */
 export function openSheet(
   name: string,
-  options: { readonly column: string | null; readonly out: string | null; readonly replace: boolean },
+  options: {
+    readonly column: string | null;
+    readonly out: string | null;
+    readonly replace: boolean;
+    readonly 'enter-flagged': boolean;
+  },
   lessonTitle: string,
 ): SheetFile {
   const sheet = readGradeSheet(
     readFileBytes(name, { bytes: MAX_SHEET_BYTES, rule: () => 'A sheet can have at most 5 MB.' }),
   );
-  if (!sheet) throw new UsageError(`${printable(name)}: ${notASheetText()}`);
+  if (typeof sheet === 'string') throw new UsageError(`${printable(name)}: ${sheet}`);
   if (sheet.columns.length === 0) throw new UsageError(`${printable(name)}: ${scaleText()}`);
   const column = options.column === null ? obviousColumn(sheet, lessonTitle) : columnNamed(sheet, options.column);
   const titles = sheet.columns.map(({ title }) => `\n  ${title}`).join('');
-  const advice = sentences(adviseOnTitles(sheet), 'Name one of these columns with --column:');
-  if (!column) throw new UsageError(printableLines(`${name}: ${advice}${titles}`));
+  if (!column) throw new UsageError(printableLines(`${name}: Name one of these columns with --column:${titles}`));
   const problem = maximumProblem(column);
   if (problem) throw new UsageError(printable(`${name}: ${problem}`));
   const [, out] = sheetPaths(name, options.out);
   return {
     fill(grades) {
-      const { bytes, summary, notes, isComplete, differing } = fillSheet(sheet, column, grades, options.replace);
+      const { replace: mayReplace, 'enter-flagged': entersFlagged } = options;
+      const { text, summary, notes, isComplete, differing } = fillSheet(sheet, column, grades, {
+        mayReplace,
+        entersFlagged,
+      });
       try {
-        writeFileSync(out, bytes);
+        writeFileSync(out, text);
       } catch (error) {
         throw new UsageError(
           printable(
@@ -57,7 +58,10 @@ export function openSheet(
         '',
         `${summary} Import ${out} into ${sheet.platform}.`,
         ...notes.map(({ file, message }) => `  ${file}: ${message}`),
-        ...(differing > 0 && !options.replace ? ['To replace the grades that differ, add --replace.'] : []),
+        ...(differing > 0 && !mayReplace ? ['To replace the grades that differ, add --replace.'] : []),
+        ...(hasFlaggedScore(grades) && !entersFlagged
+          ? ['To enter the flagged scores after you have checked them, add --enter-flagged.']
+          : []),
       ];
       console.error(lines.map(printable).join('\n'));
       return isComplete;

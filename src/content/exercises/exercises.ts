@@ -357,13 +357,13 @@ return sorted[Math.floor(stored.length / 2)];`,
   },
   {
     rule: 'applyOnce',
-    text: later`A client numbers its requests, and repeats each until it gets an answer. So the log may have a request twice. Has this one been applied before?`,
+    text: later`A client numbers its requests, and repeats each until it gets an answer. So the log may have a request twice. Numbers can be skipped, because a client may give up. Has this one been applied before?`,
     parameters: [
       ['last', later`the number of this client’s last request that was applied`],
       ['request', later`the number of the one that’s next in the log`],
     ],
     hints: [
-      later`A client sends one request after the other: 1, 2, 3…`,
+      later`A client sends one request after the other, with rising numbers: 1, 2, 4…`,
       later`A late copy of an older request may come after a newer one.`,
     ],
     solution: 'return request <= last;',

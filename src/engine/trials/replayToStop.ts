@@ -2,16 +2,15 @@
 
 import type { Tick } from '../../model/base/ids.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
-import type { Command, CommandType } from '../../model/scenario/command.ts';
+import type { CommandType } from '../../model/scenario/command.ts';
 import { isGoalOpen } from '../../model/scenario/director.ts';
 import { MOVE_MS } from '../../model/scenario/puzzle.ts';
 import { offeredMove } from '../../model/scenario/puzzleMoves.ts';
 import type { Scenario, UserCommand } from '../../model/scenario/scenario.ts';
-import type { StopOutcome, StopReplay } from '../../model/scenario/stopReplay.ts';
+import type { StopReplay } from '../../model/scenario/stopReplay.ts';
 import type { World } from '../../model/world.ts';
 import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER, simulatedSource } from '../timeline/source.ts';
-import { meetsCorrection } from './correctedRun.ts';
 
 /** A goal counts as missed if it's still open this long after its start and the last move. */
 const GOAL_TIMEOUT_MS: Tick = 60_000;
@@ -40,20 +39,6 @@ export function replayToStop(
   data: JobData | undefined,
   hasTime: () => boolean,
 ): StopReplay {
-  let isCorrected = false;
-  const outcome = findOutcome(scenario, number, data, hasTime, (...step) => {
-    isCorrected ||= meetsCorrection(...step);
-  });
-  return isCorrected ? { ...outcome, isCorrected: true } : outcome;
-}
-
-function findOutcome(
-  scenario: Scenario,
-  number: number,
-  data: JobData | undefined,
-  hasTime: () => boolean,
-  onStep: (before: World, world: World, move: Command | undefined) => void,
-): StopOutcome {
   const moves = scenario.userCommands;
   let place: RunPosition = { world: simulatedSource(scenario, CHECKED_STEPPER, data).start, done: 0 };
   while (hasTime()) {
@@ -70,7 +55,6 @@ function findOutcome(
     if (next.world === place.world) return { kind: 'missed' };
     const move = next.done > place.done ? moves[place.done] : undefined;
     if (move && !isAllowed(place.world, move)) return { kind: 'not-allowed', move: place.done };
-    onStep(place.world, next.world, move?.command);
     place = next;
   }
   return { kind: 'too-slow' };

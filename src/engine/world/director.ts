@@ -29,7 +29,7 @@ import {
 import type { ConditionResult } from './conditionResult.ts';
 import { evaluateCondition } from './conditions.ts';
 import type { Transition, WorldDraft } from './draft.ts';
-import { drawsOfStep, type Ordinal } from './draws.ts';
+import { drawsOfStep } from './draws.ts';
 import { describeFailedCheck } from './failedCheck.ts';
 import { withFirstLeaders } from './leaderHits.ts';
 import { evaluateAmount, selectorScopeOf } from './measure.ts';
@@ -49,7 +49,7 @@ export function createDirector(script: readonly Statement[]): Director {
     captionStep: 0,
     names: {},
     oldLeaders: [],
-    draws: { first: null, isCorrected: false },
+    firstDraws: null,
     agreeing: null,
     standing: [],
     failures: [],
@@ -127,7 +127,7 @@ function proceed(draft: WorldDraft, at: Tick): void {
 function moved(world: World, at: Tick): Director {
   const { director, script } = world;
   const { frames, wakeAt, due } = scheduleNext(nextFrames(director.frames), at, script, at);
-  const { caption, captionStep, names, draws, standing, failures, ended, handStep, stop } = director;
+  const { caption, captionStep, names, firstDraws, standing, failures, ended, handStep, stop } = director;
   return {
     frames,
     wakeAt,
@@ -138,7 +138,7 @@ function moved(world: World, at: Tick): Director {
     captionStep,
     names,
     oldLeaders: withFirstLeaders(world),
-    draws,
+    firstDraws,
     agreeing: null,
     standing,
     failures,
@@ -184,8 +184,11 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
     }
     case 'wait': {
       const [shortest, longest] = action.ticks;
-      const choice = (ordinal: Ordinal): Tick => randomDuration(draft, 'wait', 'script', action.ticks, ordinal('wait'));
-      return proceed(draft, now + (shortest === longest ? shortest : drawsOfStep(draft).draw(choice)));
+      if (shortest === longest) return proceed(draft, now + shortest);
+      return proceed(
+        draft,
+        now + randomDuration(draft, 'wait', 'script', action.ticks, drawsOfStep(draft).ordinal('wait')),
+      );
     }
     case 'expect':
       check(draft, line, action.condition);
@@ -220,9 +223,8 @@ function run(draft: WorldDraft, { line, action }: Statement): void {
     case 'if':
       return evaluateCondition(draft.world, action.condition).holds ? enter(draft, 0, 0) : proceed(draft, now);
     case 'choose': {
-      const option = drawsOfStep(draft).draw((ordinal) =>
-        optionFor(action.options, rand(draft.setup.seed, 'choose', now, ordinal('choose')) % 100),
-      );
+      const roll = rand(draft.setup.seed, 'choose', now, drawsOfStep(draft).ordinal('choose')) % 100;
+      const option = optionFor(action.options, roll);
       if (option < 0 || action.options[option]?.body.length === 0) return proceed(draft, now);
       return enter(draft, 0, option);
     }

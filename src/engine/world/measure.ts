@@ -29,7 +29,7 @@ interface Reading {
 }
 
 /** What a check counts doesn't depend on a draw. */
-const NO_DRAWS: Draws = { now: 0, draw: (choice) => choice(() => 0) };
+const NO_DRAWS: Draws = { now: 0, ordinal: () => 0 };
 
 /** Returns the scope in which the selectors of a condition are resolved, or those of a step's `command`. */
 export function selectorScopeOf(world: World, draws: Draws = NO_DRAWS, command?: Command): SelectorScope {

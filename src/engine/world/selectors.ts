@@ -10,7 +10,7 @@ import type { Setup } from '../../model/scenario/setup.ts';
 import type { Node, ServerNode } from '../../model/world.ts';
 import { rand } from '../base/rand.ts';
 import { lastIndex } from '../raft/log.ts';
-import type { Draws, Ordinal } from './draws.ts';
+import type { Draws } from './draws.ts';
 import {
   completeSides,
   type DrawSome,
@@ -49,16 +49,11 @@ export function findLeaderNode(nodes: readonly Node[], unplugged: readonly NodeI
  */
 function drawSome({ setup, draws }: SelectorScope, ...[ids, count, salt, reluctance]: Parameters<DrawSome>): NodeId[] {
   if (count === 0 || count >= ids.length) return ids.slice(0, count);
-  const rank = (ordinal: Ordinal): NodeId[] =>
-    ids
-      .map((id) => ({ id, rank: rand(setup.seed, 'any', `${draws.now}.${ordinal(`${salt} ${id}`)}`, salt, id) }))
-      .sort((a, b) => a.rank - b.rank || (a.id < b.id ? -1 : 1))
-      .map(({ id }) => id);
-  const takeFirst = (ranked: readonly NodeId[]): NodeId[] => ids.filter((id) => ranked.indexOf(id) < count);
-  return draws.draw(
-    (ordinal) => takeFirst(rank(ordinal).sort((a, b) => (reluctance ? reluctance(a) - reluctance(b) : 0))),
-    (ordinal) => takeFirst(rank(ordinal)),
-  );
+  const ranked = ids
+    .map((id) => ({ id, rank: rand(setup.seed, 'any', `${draws.now}.${draws.ordinal(`${salt} ${id}`)}`, salt, id) }))
+    .sort((a, b) => (reluctance ? reluctance(a.id) - reluctance(b.id) : 0) || a.rank - b.rank || (a.id < b.id ? -1 : 1))
+    .map(({ id }) => id);
+  return ids.filter((id) => ranked.indexOf(id) < count);
 }
 
 const viewOf = (scope: SelectorScope): SelectorView<ServerNode> => ({

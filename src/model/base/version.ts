@@ -15,8 +15,5 @@ export const LAST_MIGRATED_ENGINE = 9;
 /** Whether a text from this engine needs `links/migration.ts`. A hand-written link means what its lines mean today. */
 export const needsMigration = (engine: number): boolean => engine >= FIRST_ENGINE && engine <= LAST_MIGRATED_ENGINE;
 
-/** The last engine in which random choices could repeat, and `new leader` and `logs agree` could be wrong. */
-export const LAST_FAULTY_ENGINE = 10;
-
 /** The version of the set of fields that a link's state fingerprint covers (engine/base/stateFingerprint.ts). */
 export const FINGERPRINT_VERSION = 1;

@@ -38,13 +38,8 @@ export interface Director {
   readonly names: Readonly<Record<string, number | readonly NodeId[]>>;
   /** In each group, the leader that a command has hit last, or else the first one seen. The latest hit comes first. */
   readonly oldLeaders: readonly OldLeader[];
-  /** What `engine/world/draws.ts` remembers of the random choices. */
-  readonly draws: {
-    /** The latest choices that the first step of a millisecond has made. */
-    readonly first: { readonly at: Tick; readonly ordinal: number; readonly names: readonly string[] } | null;
-    /** Whether engine 10 would have chosen otherwise, at any time so far. */
-    readonly isCorrected: boolean;
-  };
+  /** The latest random choices that the first step of a millisecond has made. `engine/world/draws.ts` needs them. */
+  readonly firstDraws: { readonly at: Tick; readonly ordinal: number; readonly names: readonly string[] } | null;
   /** The `agree` statement in progress, if any. */
   readonly agreeing: PendingAgreement | null;
   /** The conditions of `always` lines that haven't failed yet. They are checked after every step. */

@@ -1,9 +1,6 @@
 // The result of replaying a student's moves in a lesson, up to one question or goal.
 
-/** `isCorrected`: engine 10 may have shown another run up to there. */
-export type StopReplay = StopOutcome & { readonly isCorrected?: true };
-
-export type StopOutcome =
+export type StopReplay =
   /** `right` is the 0-based index of the choice that is right in this run. */
   | { readonly kind: 'answered'; readonly right: number }
   | { readonly kind: 'reached' }

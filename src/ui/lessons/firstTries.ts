@@ -310,7 +310,8 @@ export interface QuestionResult extends LessonTask {
   readonly isRight: boolean | null;
 }
 
-function isTryRight(first: FirstTry | undefined): boolean | null {
+/** Returns the verdict on a try at a question, or null if it isn't known. */
+export function isTryRight(first: FirstTry | undefined): boolean | null {
   if (first?.choice === undefined) return false;
   return first.right === undefined ? null : first.choice === first.right;
 }

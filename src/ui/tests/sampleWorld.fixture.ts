@@ -148,7 +148,7 @@ export function worldOf(nodes: readonly Node[] = [], rest: Partial<World> = {}):
       captionStep: 0,
       names: {},
       oldLeaders: [],
-      draws: { first: null, isCorrected: false },
+      firstDraws: null,
       agreeing: null,
       standing: [],
       failures: [],

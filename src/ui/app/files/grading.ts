@@ -24,6 +24,7 @@ import {
   type GradeSheet,
   type GradeSheetColumn,
   MAX_SHEET_BYTES,
+  notASheetText,
   readGradeSheet,
 } from '../../../homework/gradeSheet.ts';
 import { refused } from '../../../homework/handIn.ts';
@@ -62,6 +63,8 @@ interface Grading {
   readonly column: string | null;
   /** The lecturer has agreed to replace these listed grades, and not those of another column, sheet or table. */
   readonly replaced: { readonly column: GradeSheetColumn; readonly grades: Grades } | null;
+  /** The table whose flagged scores the lecturer has checked, and wants in the sheet. */
+  readonly checked: Grades | null;
   /** What the lecturer has typed in place of the lesson that the page has found. */
   readonly typedLesson: string;
   /** The files that were dropped on the page while the closed dialog still had others. */
@@ -76,6 +79,7 @@ const NOTHING_TO_GRADE: Grading = {
   sheet: null,
   column: null,
   replaced: null,
+  checked: null,
   typedLesson: '',
   lateDrop: null,
   status: { kind: 'waiting' },
@@ -116,8 +120,8 @@ pageStore.subscribe(
   () => void grade(),
 );
 
-function lessonOf(text: string): Assignment | null {
-  const assignment = ownAssignment(text);
+function lessonOf(text: string, isFromLink = false): Assignment | null {
+  const assignment = ownAssignment(text, isFromLink);
   return assignment && countStops(assignment.scenario.script) > 0 ? assignment : null;
 }
 
@@ -132,11 +136,12 @@ async function readFile({ file, path }: DroppedFile): Promise<HandInFile[]> {
   }
 }
 
-/** Returns false if the file isn't a sheet. */
-export async function chooseSheet(file: File): Promise<boolean> {
-  const sheet = await startOf(file, MAX_SHEET_BYTES + 1).then(readGradeSheet, () => null);
-  if (sheet) gradingStore.setState({ sheet: { ...sheet, name: file.name } });
-  return sheet !== null;
+/** Returns a message if the file can't be used as a sheet, or else null. */
+export async function chooseSheet(file: File): Promise<string | null> {
+  const sheet = await startOf(file, MAX_SHEET_BYTES + 1).then(readGradeSheet, notASheetText);
+  if (typeof sheet === 'string') return sheet;
+  gradingStore.setState({ sheet: { ...sheet, name: file.name } });
+  return null;
 }
 
 /** The files are added to the earlier ones. A lesson or a sheet among them is the lecturer's, unless a student has handed it in. */
@@ -148,10 +153,12 @@ export async function gradeDroppedFiles(dropped: readonly DroppedFile[]): Promis
   for (const one of dropped.filter(({ path }) => !isSystemPath(path))) {
     const found = await readFile(one);
     const mayBeOwn = !found.some(({ read }) => read.ok) && submitterOf(one.path) === null;
-    if (mayBeOwn && /\.([ct]sv|txt)$/i.test(one.path) && (await chooseSheet(one.file))) continue;
+    const refusal = mayBeOwn && /\.([ct]sv|txt)$/i.test(one.path) && (await chooseSheet(one.file));
+    if (refusal === null) continue;
     const read = mayBeOwn ? await readScenarioFile(one.file).catch(() => null) : null;
     const lesson = read && 'text' in read ? lessonOf(read.text) : null;
     if (lesson) lessons.push(lesson);
+    else if (refusal && /sv$/i.test(one.path)) files.push({ file: one.path, read: refused(refusal) });
     else files.push(...found);
   }
   if (files.length + lessons.length === 0) return;
@@ -194,7 +201,7 @@ async function lessonOfLink(address: string): Promise<Assignment | string> {
   const linked = isCurrentLink(decoded.link) ? {} : (await import('../../../links/linkedTexts.ts')).LINKED_TEXTS;
   const target = upgradeLink(decoded.link, linked);
   if (!target.ok) return linkProblemText(target.error);
-  return lessonOf(textOfLink(migrateLink(target.link))) ?? t`This link doesn’t lead to a lesson.`;
+  return lessonOf(textOfLink(migrateLink(target.link)), true) ?? t`This link doesn’t lead to a lesson.`;
 }
 
 /** Returns the lesson that most files are for. Its text never comes from a student's homework file. */
@@ -208,7 +215,7 @@ function likeliestAssignment(files: readonly HandInFile[], dropped: readonly Ass
   const own = lessonOf(readLessonDraft() ?? (isPreview ? lessonTemplate() : ''));
   const others = [
     ...[...new Set(named.flatMap(possibleIds))].map(builtInAssignment),
-    ...[...versions, lessonTemplate(), scenario.source ?? ''].map(lessonOf),
+    ...[...versions, lessonTemplate(), scenario.source ?? ''].map((text) => lessonOf(text)),
   ];
   const matches = (one: Assignment) =>
     handIns.filter((handIn) => assignmentMismatch(one, currentLesson(one, handIn)) === null).length;

@@ -1,6 +1,6 @@
 // Stores the reader's first try at each question and goal of a test or a lecturer's lesson, so that a reload can't take it back.
 import * as v from 'valibot';
-import { LAST_FAULTY_ENGINE, LAST_MIGRATED_ENGINE, needsMigration } from '../../../model/base/version.ts';
+import { LAST_MIGRATED_ENGINE, needsMigration } from '../../../model/base/version.ts';
 import { readSaved, updateSaved } from './saved.ts';
 import { arrayOrEmpty, objectOrEmpty, type SavedFields } from './savedFormat.ts';
 import { STORAGE_KEYS } from './storage.ts';
@@ -87,7 +87,6 @@ export const engineOfTry = ({ engine = LAST_MIGRATED_ENGINE }: FirstTry): number
 
 /** Returns an attempt's tries, each with its engine. Only engine 10 has stored a `time` without one. */
 export function listTriesWithEngines({ tries, time }: Attempt): FirstTry[] {
-  const guess = ({ moves }: FirstTry): number =>
-    time !== undefined && !moves?.length ? LAST_FAULTY_ENGINE : LAST_MIGRATED_ENGINE;
+  const guess = ({ moves }: FirstTry): number => (time !== undefined && !moves?.length ? 10 : LAST_MIGRATED_ENGINE);
   return tries.map((first) => ({ ...first, engine: first.engine ?? guess(first) }));
 }

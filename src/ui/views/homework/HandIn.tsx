@@ -10,7 +10,7 @@ import { scenarioText } from '../../../translations/scenarioText.ts';
 import { t } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
-import { attemptAt, countDone } from '../../lessons/firstTries.ts';
+import { attemptAt, countDone, isTryRight } from '../../lessons/firstTries.ts';
 import { engineOfTry } from '../../store/saved/attempts.ts';
 import { readExercises } from '../../store/saved/exercises.ts';
 import { selectArea } from '../../store/selectors.ts';
@@ -39,7 +39,9 @@ export function lessonWork(state: PageState): Work {
     const { stop, choice, moves } = first;
     const engine = engineOfTry(first);
     const older = engine < ENGINE_VERSION && { engine };
-    return moves ? [{ stop, choice, moves: migrateMoves(moves, engine, state.scenario.setup), ...older }] : [];
+    // A goal has moves only if it was reached.
+    const isRight = choice === undefined || (isTryRight(first) ?? undefined);
+    return moves ? [{ stop, choice, moves: migrateMoves(moves, engine, state.scenario.setup), isRight, ...older }] : [];
   });
   const [name, questions, goals] = [scenarioText(title), countDone(state, 'question'), countDone(state, 'goal')];
   const summary = sentences(

@@ -3,11 +3,10 @@
 import { Download } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { adviseOnTitles, columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
-import type { Grades } from '../../../homework/grade.ts';
-import { notASheetText, scaleText } from '../../../homework/gradeSheet.ts';
+import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
+import { type Grades, hasFlaggedScore } from '../../../homework/grade.ts';
+import { scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
-import { sentences } from '../../../wording/text/richText.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
 import { Button } from '../../widgets/Button.tsx';
@@ -18,18 +17,16 @@ const HOW_TO_EXPORT = {
 } as const;
 
 export function PlatformSheet({ grades }: { readonly grades: Grades }) {
-  const { sheet, column: chosenTitle, replaced } = useStore(gradingStore);
-  const [isRefused, setRefused] = useState(false);
+  const { sheet, column: chosenTitle, replaced, checked } = useStore(gradingStore);
+  const [refusal, setRefusal] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
   const platform = sheet?.platform ?? grades.students.find(({ submitter }) => submitter)?.submitter?.platform;
   if (!platform || grades.students.length === 0) return null;
   const column = sheet && ((chosenTitle && columnNamed(sheet, chosenTitle)) || obviousColumn(sheet, grades.title));
   const mayReplace = replaced?.column === column && replaced.grades === grades;
-  const filled = sheet && column && fillSheet(sheet, column, grades, mayReplace);
-  const question =
-    sheet?.columns.length === 0
-      ? scaleText()
-      : sentences(t`Which column of the sheet is for this homework?`, sheet !== null && adviseOnTitles(sheet));
+  const entersFlagged = checked === grades;
+  const filled = sheet && column && fillSheet(sheet, column, grades, { mayReplace, entersFlagged });
+  const question = sheet?.columns.length === 0 ? scaleText() : t`Which column of the sheet is for this homework?`;
   const heading = t`Grades for ${platform}`;
   return (
     <section aria-label={heading}>
@@ -49,9 +46,16 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             </Button>
           </div>
         )}
-        {isRefused && (
+        {filled && hasFlaggedScore(grades) && (
+          <div>
+            <Button onClick={() => gradingStore.setState({ checked: entersFlagged ? null : grades })}>
+              {entersFlagged ? t`Leave out the flagged scores` : t`Enter the flagged scores`}
+            </Button>
+          </div>
+        )}
+        {refusal && (
           <p role="alert" className="homework-note problem">
-            {notASheetText()}
+            {refusal}
           </p>
         )}
         <div>
@@ -74,7 +78,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             <button
               type="button"
               className="button solid"
-              onClick={() => downloadFile(filledSheetName(sheet.name), new Blob([filled.bytes], { type: 'text/csv' }))}
+              onClick={() => downloadFile(filledSheetName(sheet.name), new Blob([filled.text], { type: 'text/csv' }))}
             >
               <Download aria-hidden /> {t`Save the filled sheet`}
             </button>
@@ -86,7 +90,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             onChange={({ target }) => {
               const [file] = target.files ?? [];
               target.value = ''; // so that the same file can be chosen again
-              if (file) void chooseSheet(file).then((isSheet) => setRefused(!isSheet));
+              if (file) void chooseSheet(file).then(setRefusal);
             }}
           />
           <button type="button" className={`button ${sheet ? '' : 'solid'}`} onClick={() => input.current?.click()}>
