@@ -7,7 +7,7 @@ import { findMeasurement, MEASUREMENTS } from '../content/presets/measurements.t
 import { findPresetOrLesson, PRESETS } from '../content/presets/presets.ts';
 import { fingerprint } from '../engine/base/fingerprint.ts';
 import { printable } from '../files/printable.ts';
-import { type Link, textOfLink } from '../links/link.ts';
+import { type Link, scenarioOfLink, textOfLink } from '../links/link.ts';
 import { looksLikeLink } from '../links/linkRepair.ts';
 import { ENGINE_VERSION } from '../model/base/version.ts';
 import { measuresOf, rowLabels } from '../model/measure/measurement.ts';
@@ -51,7 +51,13 @@ async function read(name: string): Promise<Source> {
     findLab(name)?.text ??
     (existsSync(name) ? null : findMeasurement(name)?.text) ??
     readFileText(name, SCENARIO_FILE_LIMIT, () => presetsAndLabs(name));
-  return { name, preset: preset ? name : null, scenario: parseScenarioFile(name, text), link };
+  const linked = link && scenarioOfLink(link);
+  return {
+    name,
+    preset: preset ? name : null,
+    scenario: linked?.ok ? linked.scenario : parseScenarioFile(name, text),
+    link,
+  };
 }
 
 function presetsAndLabs(name: string): string {

@@ -21,8 +21,9 @@ const CHANGED_LINES: readonly { lastEngine: number; lines: RegExp; text?: (text:
   { lastEngine: 9, lines: /\bcommitted \S+=none/, text: hasInexactLine },
   {
     lastEngine: 10,
-    lines: /^(?!if ).*\b(any|majority|minority)\b|^wait .*\.\.|^choose|\b((new|old) leader|logs agree)\b/,
+    lines: /^(?!if ).*\b(any|majority|minority)\b|^wait .*\.\.|^choose|\blogs agree\b/,
   },
+  { lastEngine: 11, lines: /\b(new|old) leader\b/ },
 ];
 
 /** Prints what can steer a run. An `expect` or `always` can't. */

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LONG } from '../../scripts/suites.ts';
 import { type Advice, adviceOn } from '../wording/scenario/advice.ts';
-import { CONDITION_EXAMPLES, scenarioReference } from '../wording/scenario/reference.ts';
+import { conditionExamples, scenarioReference } from '../wording/scenario/reference.ts';
 import { parse } from './parse.ts';
 import { replaced, spanOf } from './repairs.ts';
 
@@ -19,9 +19,8 @@ const CASES = `
 leader n1 ⇒ timeout n1; await leader n1
 A is the leader ⇒ timeout n1; await leader n1
 wait 500 / leader n1 ⇒ wait 500 / expect leader n1
-crash leader / await another leader ⇒ crash leader / await new leader
 wait for a new leader ⇒ await new leader
-await leader changes within 2s ⇒ await new leader within 2s
+await new leader elected within 2s ⇒ await new leader within 2s
 expect logs match ⇒ expect logs agree
 let old = leader / expect old.role = follower ⇒ let old = leader / expect $old.role = follower
 let old = leader / restart old ⇒ let old = leader / restart $old
@@ -167,7 +166,7 @@ it('gives only advice that parses', LONG, async () => {
   const lines = [
     ...CASES.flat().filter((line) => !/ \/ |[{}]/.test(line)),
     ...(scenarioReference()[0]?.lines ?? []).filter((line) => !line.includes('\n')),
-    ...CONDITION_EXAMPLES.map((condition) => `expect ${condition}`),
+    ...conditionExamples().map((condition) => `expect ${condition}`),
   ].map((line) => line.replace(/ +#.*/, '').split(' '));
   const spoiled = fc
     .tuple(fc.constantFrom(...lines), fc.nat(), fc.constantFrom(...lines.flat()), fc.nat(3))

@@ -141,7 +141,7 @@ const STATEMENTS: readonly Rewrite[] = [
 ];
 
 const CONDITIONS: readonly Rewrite[] = [
-  [phrase`(?:(?:another|different) leader|leader change[sd]|new leader (?:is )?elected)`, 'new leader'],
+  [phrase`new leader (?:is )?elected`, 'new leader'],
   [phrase`(?:all )?logs (?:are )?(?:match|equal|converged?|consistent|identical|(?:the )?same|in sync)`, 'logs agree'],
   [phrase`members ?= ?(\D.*)`, 'voters = $1'],
   [phrase`members(?: ?= ?| )(\d{1,2})`, 'count of voters = $1'],

@@ -332,7 +332,7 @@ describe('errors of the parser', () => {
 
   it('tell a text of a later format from a mistake', () => {
     expect(lines('raft 2\nfoo bar\nbaz')).toEqual([
-      '1:6 This scenario uses format 2, which is newer than this page. Reload the page, or use format 1.',
+      '1:6 This version of Raft Playground can’t read format 2. Write "raft 1", or use a newer version.',
     ]);
     expect(lines('heal')[0]).toContain('starts with the line "raft 1"');
     expect(lines('')).toHaveLength(1);

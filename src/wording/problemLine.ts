@@ -10,7 +10,7 @@ import { missingInputText } from './jobs/missingInput.ts';
 import { commandRefusalText } from './problems/commandRefusal.ts';
 import { conditionMismatchText } from './problems/mismatch.ts';
 import { ruleFaultText } from './problems/ruleFault.ts';
-import { setupMistakeText } from './problems/scriptProblem.ts';
+import { failureCauseText } from './problems/scriptProblem.ts';
 import { formatterByCode } from './text/textsByCode.ts';
 
 /** First words that become lower case in a clause. Any other first word is a name and keeps its case. */
@@ -40,9 +40,9 @@ export function conditionMismatchLine(mismatch: ConditionMismatch): string {
 }
 
 /** Says what a failed check has found instead, and why. */
-function butClause({ mismatch, mistake }: FailedCheck<ConditionMismatch | null>): string {
-  const cause = mistake ? `. ${inEnglish(() => setupMistakeText(mistake)).slice(0, -1)}` : '';
-  return mismatch ? `, but ${conditionMismatchLine(mismatch)}${cause}` : '';
+function butClause(check: FailedCheck<ConditionMismatch | null>): string {
+  const cause = inEnglish(() => failureCauseText(check)).slice(0, -1);
+  return check.mismatch ? `, but ${conditionMismatchLine(check.mismatch)}${cause && `. ${cause}`}` : '';
 }
 
 export const scriptProblemLine = formatterByCode<ScriptProblem>({

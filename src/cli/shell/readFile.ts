@@ -1,9 +1,10 @@
 // Reads the files named on the command line. Each problem becomes a UsageError that names the file.
 
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
+import { findExamples } from '../../faq/scriptExamples.ts';
 import { decodeText } from '../../files/decodeText.ts';
 import { withLineFeeds } from '../../files/lineFeeds.ts';
-import { printable } from '../../files/printable.ts';
+import { printable, printableLines } from '../../files/printable.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { SCENARIO_LIMITS } from '../../model/scenario/setup.ts';
 import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
@@ -82,12 +83,12 @@ export function readFileText(name: string, limit: FileSizeLimit, missingFileHint
 export function parseScenarioFile(name: string, text: string): Scenario {
   const parsed = parse(text);
   if (parsed.ok) return parsed.scenario;
-  const errors = adviceOn(withLineFeeds(text), parsed.errors).map(({ error, message, correction }) => {
+  const errors = adviceOn(withLineFeeds(text), parsed.errors, findExamples).map(({ error, message, correction }) => {
     const isSaid = error.code === 'no-header' || ('meant' in error && Boolean(error.meant?.length));
     const remedy = correction && !isSaid ? withFullStop(correctionText(correction)) : null;
-    return `${name}:${error.line}:${error.column}: ${sentences(message, remedy)}`;
+    return `${printable(name)}:${error.line}:${error.column}: ${sentences(message, remedy)}`;
   });
-  throw new UsageError(errors.map(printable).join('\n'));
+  throw new UsageError(printableLines(errors.join('\n')));
 }
 
 /** Returns null for a path that doesn't exist or can't be reached. */

@@ -39,7 +39,7 @@ export function fileProblemText(name: string, problem: FileProblem): string {
     case 'no-readable-event':
       return t`${name}, line ${problem.line}: This event can’t be read, and no other one names a server. An event has to be JSON, with straight double quotes, and have all fields of its kind.`;
     case 'newer-format':
-      return t`${name} was written by a newer recorder (format ${problem.version}). Reload the page, or use a recorder of format ${problem.known}.`;
+      return t`${name} was written by a newer recorder (format ${problem.version}). Use a newer version of Raft Playground, or a recorder of format ${problem.known}.`;
     case 'past-limit':
       return t`${name}, line ${problem.line}: ${LIMIT_TEXTS[problem.limit](RECORDING_LIMITS[problem.limit])}`;
     case 'encoding':

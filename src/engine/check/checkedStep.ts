@@ -11,6 +11,7 @@ import type { World } from '../../model/world.ts';
 import { createRecorder, recordCause, setCauseToStep } from '../base/eventRecorder.ts';
 import { resumeScriptIfReady } from '../world/director.ts';
 import type { Transition } from '../world/draft.ts';
+import { noteFirstLeaders } from '../world/leaderHits.ts';
 import { performCommand } from '../world/perform.ts';
 import { withPuzzleProgress } from '../world/puzzleProgress.ts';
 import { step } from '../world/step.ts';
@@ -25,7 +26,7 @@ export function checkedStep(world: World): Transition {
 export function checkedPerform(world: World, command: Command, tick: Tick, line: number): Transition {
   const done = withChecks(world, performCommand(world, command, tick, line));
   // Check the goal now. A user's command can reach it with no step to follow, such as crashing the only server.
-  const judged = isGoalOpen(done.world.director) ? resumeScriptIfReady(done) : done;
+  const judged = noteFirstLeaders(world, isGoalOpen(done.world.director) ? resumeScriptIfReady(done) : done);
   return isGoalOpen(world.director) ? withPuzzleProgress(judged, tryMove) : judged;
 }
 

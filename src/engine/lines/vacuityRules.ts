@@ -10,14 +10,17 @@ import { leadersOf, reachesMajority } from '../../model/raft/group.ts';
 import { findOldLeader } from '../../model/raft/oldLeader.ts';
 import type { CommandType, Selector, SelectorList, Workload } from '../../model/scenario/command.ts';
 import { isDraw } from '../../model/scenario/commandTargets.ts';
+import { findCommandHit } from '../../model/scenario/faultCommands.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Condition, needsWholeHistory, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
 import type { JudgedLeader, Vacuity } from '../../model/scenario/vacuousCheck.ts';
 import { actionConditions, allActions, conditionQuantities, mentions } from '../../model/scenario/walkScript.ts';
-import { type ClerkNode, clerksOf, hasActiveWorkload, serversOf, type World } from '../../model/world.ts';
+import { type ClerkNode, clerksOf, hasActiveWorkload, nodeOf, serversOf, type World } from '../../model/world.ts';
+import { printCondition } from '../../scenario/printCondition.ts';
 import { lastIndex } from '../raft/log.ts';
 import { currentRequest, lastAnswered } from '../world/answers.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
+import { findComparedLeader } from '../world/failedCheck.ts';
 import { selectorScopeOf } from '../world/measure.ts';
 import { resolveSelection, resolveSelector } from '../world/selectors.ts';
 
@@ -65,8 +68,43 @@ export function findEarlierElection(
   command?: Aftermath['command'],
 ): Vacuity | null {
   if (condition.kind !== 'new leader' || command?.at !== world.now) return null;
-  if (world.director.oldLeaders[0]?.isHit && command.command.type !== 'timeout') return null;
+  if ((world.director.oldLeaders[0]?.hitLine ?? null) !== null && command.command.type !== 'timeout') return null;
   return { code: 'earlier-election', commandLine: command.line };
+}
+
+/** Whether a condition is `new leader`, or `new leader of 101`. */
+const isNewLeader = (condition: Condition): boolean =>
+  condition.kind === 'new leader' || (condition.kind === 'leader' && mentions(condition, 'new leader'));
+
+/** A command of the script that disturbs the cluster, with the world before it. */
+export interface Fault {
+  readonly line: number;
+  readonly before: World;
+}
+
+/** Restarting what is down is a repair, and so is a `link` line that makes nothing worse than the setup. */
+export function isFault({ command, nodes }: EventOf<'CommandPerformed'>, before: World): boolean {
+  if (command.type === 'restart') return nodes.some((id) => nodeOf(before, id)?.health !== 'down');
+  if (command.type === 'link')
+    return Boolean(command.loss || command.duplicate || (command.latency?.[1] ?? 0) > before.setup.latency[1]);
+  return command.type === 'timeout' || findCommandHit(command, before.setup) !== null;
+}
+
+/** `new leader` was true before the latest fault, and still compares with the same old leader. */
+export function findTrueBeforeFault(condition: Condition, world: World, fault: Fault | null): Vacuity | null {
+  if (!fault || !isNewLeader(condition) || !evaluateCondition(fault.before, condition).holds) return null;
+  const text = printCondition(condition);
+  const isSame = findComparedLeader(world, text) === findComparedLeader(fault.before, text);
+  return isSame ? { code: 'true-before-fault', commandLine: fault.line } : null;
+}
+
+/** `not new leader` has passed while the group that it's about has no leader. */
+export function findMissingLeader(condition: Condition, world: World): Vacuity | null {
+  const old =
+    condition.kind === 'not' &&
+    isNewLeader(condition.condition) &&
+    findComparedLeader(world, printCondition(condition));
+  return old && !runningLeader(world, old.group) ? { code: 'no-leader' } : null;
 }
 
 /** A request that has reached no log after this time may have been kept from it on purpose. */

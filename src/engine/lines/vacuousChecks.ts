@@ -4,7 +4,16 @@ import type { Event, EventOf } from '../../model/event.ts';
 import { isAsWritten, isInHistory, nextStatement, type ScriptFailure } from '../../model/scenario/director.ts';
 import type { CheckAction, Vacuity, VacuousCheck } from '../../model/scenario/vacuousCheck.ts';
 import type { World } from '../../model/world.ts';
-import { type Aftermath, findEarlierElection, judgeEarlyCheck, judgePassedCheck } from './vacuityRules.ts';
+import {
+  type Aftermath,
+  type Fault,
+  findEarlierElection,
+  findMissingLeader,
+  findTrueBeforeFault,
+  isFault,
+  judgeEarlyCheck,
+  judgePassedCheck,
+} from './vacuityRules.ts';
 
 /** `end` is null until the next command. */
 type OpenAftermath = Pick<Aftermath, 'command' | 'before'> & { end: World | null };
@@ -35,10 +44,12 @@ export function watchVacuousChecks(): VacuityWatcher {
   const calls = { lineSteps: new Map<NodeId, StepIndex>(), startWorlds: new Map<NodeId, World>() };
   let aftermath: OpenAftermath | null = null;
   let lastPass: Pass | null = null;
+  let fault: Fault | null = null;
 
   function onCommand(command: EventOf<'CommandPerformed'>, before: World): void {
     const [client] = command.nodes;
     if (command.command.type === 'call' && client) calls.lineSteps.set(client, command.step);
+    if (isFault(command, before)) fault = command.line > 0 ? { line: command.line, before } : null;
     if (aftermath) aftermath.end ??= before;
     const first = aftermath?.command.at === command.at ? aftermath.before : before;
     aftermath = command.line > 0 ? { command, before: first, end: null } : null;
@@ -50,7 +61,8 @@ export function watchVacuousChecks(): VacuityWatcher {
     if (!isAsWritten(world.director)) return void passes.delete(action);
     const vacuity =
       judgePassedCheck(action.condition, before, world, calls) ??
-      findEarlierElection(action.condition, world, aftermath?.command);
+      findEarlierElection(action.condition, world, aftermath?.command) ??
+      findTrueBeforeFault(action.condition, world, fault);
     lastPass = { line, world, aftermath, vacuity };
     passes.set(action, lastPass);
   }
@@ -82,7 +94,8 @@ export function watchVacuousChecks(): VacuityWatcher {
       const byLine = new Map<number, VacuousCheck>();
       for (const [action, pass] of passes) {
         const { line } = pass;
-        const vacuity = pass.vacuity ?? judgeTiming(action, pass, trial);
+        const vacuity =
+          pass.vacuity ?? judgeTiming(action, pass, trial) ?? findMissingLeader(action.condition, pass.world);
         if (vacuity && !failedLines.has(line) && !byLine.has(line)) byLine.set(line, { line, action, vacuity });
       }
       return [...byLine.values()].sort((a, b) => a.line - b.line);

@@ -257,6 +257,16 @@ describe('the new leader', () => {
       'earlier-election',
     ],
     ['await leader / crash leader / wait 1s / restart old leader / expect new leader', undefined],
+    ['await leader / crash leader / await new leader / crash leader / await new leader', undefined],
+    ['await leader / crash leader / wait 1s / link all loss 0% / expect new leader', undefined],
+    ['await leader / crash leader / wait 1s / link all loss 1% / expect new leader', 'true-before-fault'],
+    ['await leader / crash leader / wait 1s / restart any follower / expect new leader', 'true-before-fault'],
+    [
+      'prevote on / await leader / crash leader / await leader / disconnect any follower / wait 3s / heal / await new leader',
+      'true-before-fault',
+    ],
+    ['nodes 3 / await leader / link all latency 500 / wait 5s / expect not new leader', 'no-leader'],
+    ['nodes 3  check-quorum on / await leader / crash followers / wait 2s / expect not new leader', 'no-leader'],
     ['await leader / wait 100 / timeout n3 / await new leader / expect old leader.role = follower', undefined],
   ])('%s passes, with the warning %s', (lines, code) => {
     const scenario = builtInScenario(`raft 1\n${lines.replaceAll(' / ', '\n')}\nend`);

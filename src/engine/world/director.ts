@@ -31,7 +31,6 @@ import { evaluateCondition } from './conditions.ts';
 import type { Transition, WorldDraft } from './draft.ts';
 import { drawsOfStep } from './draws.ts';
 import { describeFailedCheck } from './failedCheck.ts';
-import { withFirstLeaders } from './leaderHits.ts';
 import { evaluateAmount, selectorScopeOf } from './measure.ts';
 import { performInDraft } from './perform.ts';
 import { resolveSelection } from './selectors.ts';
@@ -127,7 +126,7 @@ function proceed(draft: WorldDraft, at: Tick): void {
 function moved(world: World, at: Tick): Director {
   const { director, script } = world;
   const { frames, wakeAt, due } = scheduleNext(nextFrames(director.frames), at, script, at);
-  const { caption, captionStep, names, firstDraws, standing, failures, ended, handStep, stop } = director;
+  const { caption, captionStep, names, oldLeaders, firstDraws, standing, failures, ended, handStep, stop } = director;
   return {
     frames,
     wakeAt,
@@ -137,7 +136,7 @@ function moved(world: World, at: Tick): Director {
     caption,
     captionStep,
     names,
-    oldLeaders: withFirstLeaders(world),
+    oldLeaders,
     firstDraws,
     agreeing: null,
     standing,

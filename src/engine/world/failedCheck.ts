@@ -3,11 +3,15 @@ import type { ShardId } from '../../model/base/ids.ts';
 import { isKvOp } from '../../model/kv/kv.ts';
 import { isKvWrite } from '../../model/kv/opTraits.ts';
 import { CONTROLLER_GROUP, NO_OWNER, shardOf } from '../../model/kv/shard.ts';
+import { newestShardConfig } from '../../model/kv/worldShardConfigs.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 import type { FailedCheck, SetupMistake } from '../../model/problems/scriptProblem.ts';
+import { findNewLeader } from '../../model/raft/oldLeader.ts';
 import { snapshotEnd } from '../../model/raft/raft.ts';
+import type { OldLeader } from '../../model/scenario/oldLeader.ts';
 import { groupIds } from '../../model/scenario/processes.ts';
 import { type Amount, type Condition, type Quantity, withoutNot } from '../../model/scenario/scenario.ts';
+import { mentions } from '../../model/scenario/walkScript.ts';
 import { clerksOf, nodeOf, serversOf, type World } from '../../model/world.ts';
 import { printCondition } from '../../scenario/printCondition.ts';
 import { configsOf } from './shards.ts';
@@ -21,8 +25,29 @@ export function describeFailedCheck<Mismatch extends ConditionMismatch | null>(
     mismatch &&
     (findSnapshotsOff(world, condition, mismatch) ??
       findEmptyGroup(world, condition, mismatch) ??
+      findNoGroup(world, condition) ??
       findFixedTimeout(world, mismatch));
-  return { condition: printCondition(condition), mismatch, ...(mistake && { mistake }) };
+  const text = printCondition(condition);
+  const comparison = mentions(condition, 'new leader') && { oldLeader: findComparedLeader(world, text) };
+  return { condition: text, mismatch, ...(mistake && { mistake }), ...comparison };
+}
+
+/** Returns the old leader of the group that a printed condition's `new leader` is about. */
+export function findComparedLeader(world: World, condition: string): OldLeader | null {
+  const { oldLeaders } = world.director;
+  const named = /\bnew leader of (\d+)/.exec(condition)?.[1];
+  const found = findNewLeader(oldLeaders, serversOf(world), world.unplugged);
+  const group = named === undefined ? (found ?? oldLeaders[0])?.group : Number(named);
+  return oldLeaders.find((old) => old.group === group) ?? null;
+}
+
+/** A check on answers or values has failed while a client waits with a key, and the shards have no owner. */
+function findNoGroup(world: World, condition: Condition): SetupMistake | null {
+  if (world.setup.shards === 0 || !['answered', 'answer', 'value', 'committed'].includes(condition.kind)) return null;
+  const client = clerksOf(world).find(({ pending }) => pending && isKvOp(pending.op));
+  const isJoining = clerksOf(world).some(({ pending }) => pending?.op.type === 'join');
+  const hasOwner = newestShardConfig(world).shards.some((owner) => owner !== NO_OWNER);
+  return client && !isJoining && !hasOwner ? { code: 'no-group', client: client.id } : null;
 }
 
 /** No leader has been found, although several elections have begun, and all servers wait equally long. */

@@ -107,7 +107,7 @@ export function performInDraft(draft: WorldDraft, command: Command, line: number
     // Adding a server mustn't change earlier events, so a hidden spare is listed only if it's the only one.
     const known = withoutHiddenSpares(draft.world, outcome.nodes, (id) => id);
     nodes.push(...(known.length > 0 ? known : outcome.nodes));
-    noteOldLeaders(draft, command, nodes);
+    noteOldLeaders(draft, command, nodes, line);
   }
   if (draft.world.labrpc && BREAKS_CALLS.includes(command.type)) failUnanswerableCalls(draft);
 }

@@ -8,6 +8,7 @@ import { deliverCallFailure, deliverEnvelope } from './deliver.ts';
 import { checkAlwaysConditions, resumeScriptIfReady, runNextStatement } from './director.ts';
 import { beginDraft, closeDraft, openProcess, type Transition } from './draft.ts';
 import { failCallsIfStopped, nextCallFailureAt } from './labrpcCalls.ts';
+import { noteFirstLeaders } from './leaderHits.ts';
 import { applyPendingMessageCommands } from './messages.ts';
 import { runNemesis } from './nemesis.ts';
 import { stopRemovedServers } from './removals.ts';
@@ -93,5 +94,5 @@ function finish(draft: Parameters<typeof closeDraft>[0]): Transition {
   const closed = closeDraft(draft);
   const { standing, awaitUntil } = closed.world.director;
   const done = standing.length === 0 ? closed : checkAlwaysConditions(closed);
-  return awaitUntil === null ? done : resumeScriptIfReady(done);
+  return noteFirstLeaders(draft.before, awaitUntil === null ? done : resumeScriptIfReady(done));
 }

@@ -4,7 +4,7 @@
  * The version of the engine's behaviour. Raise it only when a fix changes the result of a scenario. Links with an older version
  * still open, and the page explains any difference.
  */
-export const ENGINE_VERSION = 11;
+export const ENGINE_VERSION = 12;
 
 /** The engine version of the first release. A link without a version is hand-written, and counts as version 1. */
 export const FIRST_ENGINE = 2;

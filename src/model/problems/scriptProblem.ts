@@ -1,12 +1,15 @@
 // Why a script statement or a user's rule failed.
 import type { CodedUnion, NoValues } from '../base/coded.ts';
-import type { GroupId, ShardId, Tick } from '../base/ids.ts';
+import type { GroupId, NodeId, ShardId, Tick } from '../base/ids.ts';
 import type { RuleFailure } from '../raft/userRule.ts';
+import type { OldLeader } from '../scenario/oldLeader.ts';
 import type { ConditionMismatch } from './mismatch.ts';
 
 /** What keeps a check from ever passing in this cluster. */
 export type SetupMistake = CodedUnion<{
   'snapshots-off': NoValues;
+  /** No group owns the shard of a waiting request, because none has joined. */
+  'no-group': { client: NodeId };
   /** All servers have this election timeout, so they split every vote. */
   'fixed-timeout': { timeout: Tick };
   /** The shard was given to `group`, which isn't one of the `groups` that have servers. */
@@ -18,6 +21,8 @@ export interface FailedCheck<Mismatch = ConditionMismatch> {
   readonly condition: string;
   readonly mismatch: Mismatch;
   readonly mistake?: SetupMistake;
+  /** What the condition's `new leader` compares with. null: there has been no leader before. */
+  readonly oldLeader?: OldLeader | null;
 }
 
 export type ScriptProblem = CodedUnion<{

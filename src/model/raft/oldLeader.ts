@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../base/ids.ts';
 import { last } from '../base/list.ts';
-import type { OldLeader } from '../scenario/director.ts';
+import type { OldLeader } from '../scenario/oldLeader.ts';
 import type { ServerNode } from '../world.ts';
 import { leadersOf } from './group.ts';
 
@@ -20,7 +20,8 @@ export const findOldLeader = (
 ): OldLeader | undefined =>
   oldLeaders.find(
     (old) =>
-      servers.some(({ id }) => id === old.id) && (old.isHit || servers.some((server) => knowsSuccessor(server, old))),
+      servers.some(({ id }) => id === old.id) &&
+      (old.hitLine !== null || servers.some((server) => knowsSuccessor(server, old))),
   );
 
 /**
@@ -31,7 +32,7 @@ export function findNewLeader(
   servers: readonly ServerNode[],
   unplugged: readonly NodeId[],
 ): ServerNode | null {
-  const hit = oldLeaders.find((old) => old.isHit && servers.some(({ id }) => id === old.id));
+  const hit = oldLeaders.find((old) => old.hitLine !== null && servers.some(({ id }) => id === old.id));
   const isNew = ({ id, health, group, raft }: ServerNode): boolean =>
     health === 'up' &&
     !unplugged.includes(id) &&

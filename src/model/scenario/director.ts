@@ -1,8 +1,9 @@
 // The director: the state of the interpreter that runs a scenario's script. It is part of the world, so a run can pause anywhere.
 
-import { type GroupId, NEVER, type NodeId, type StepIndex, type Term, type Tick } from '../base/ids.ts';
+import { NEVER, type NodeId, type StepIndex, type Tick } from '../base/ids.ts';
 import type { ScriptProblem } from '../problems/scriptProblem.ts';
 import type { Selector } from './command.ts';
+import type { OldLeader } from './oldLeader.ts';
 import {
   type Condition,
   isStopAction,
@@ -50,15 +51,6 @@ export interface Director {
   readonly handStep: StepIndex | null;
   /** The lesson stop that the run reached last. */
   readonly stop: LessonStop | null;
-}
-
-/** A server that led when a command hit it, or when the script first saw a leader. */
-export interface OldLeader {
-  readonly id: NodeId;
-  readonly group: GroupId;
-  /** The highest term of the group's leaders at that moment. */
-  readonly term: Term;
-  readonly isHit: boolean;
 }
 
 /** A stop, question or goal of a lesson that the run has reached. */

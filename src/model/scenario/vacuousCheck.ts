@@ -20,6 +20,10 @@ export type Vacuity = CodedUnion<{
   'earlier-answer': { judged: ClientOp; open: ClientOp };
   'change-not-begun': { open: ClientOp };
   'earlier-election': { commandLine: number };
+  /** `new leader` was true before the fault on `commandLine`, which hasn't hit the leader. */
+  'true-before-fault': { commandLine: number };
+  /** `not new leader` holds because nobody leads. */
+  'no-leader': NoValues;
   'in-no-log': { open: ClientOp };
   /** `group` is null without shards. */
   'leader-without-majority': JudgedLeader & { group: GroupId | null };

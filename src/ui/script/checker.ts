@@ -4,6 +4,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { parse, type ScenarioError } from '../../scenario/parse.ts';
 import type { LinesProgress } from '../../wire/lines.ts';
 import type { LinesReply } from '../../wire/protocol.ts';
+import { type FindExamples, mayNeedExamples } from '../../wording/scenario/advice.ts';
 
 /** A typed text is checked when the user has paused for this long. */
 export const TYPING_PAUSE_MS = 300;
@@ -12,7 +13,11 @@ const PROGRESS_INTERVAL_MS = 400;
 
 /** What is known about one text. */
 export type ScriptCheck = { readonly text: string } & (
-  | { readonly kind: 'errors'; readonly errors: readonly ScenarioError[] }
+  | {
+      readonly kind: 'errors';
+      readonly errors: readonly ScenarioError[];
+      readonly findExamples?: FindExamples | undefined;
+    }
   /** The text has JavaScript that the user hasn't allowed yet. */
   | { readonly kind: 'code'; readonly scenario: Scenario }
   | { readonly kind: 'running'; readonly scenario: Scenario; readonly progress: Pick<LinesProgress, 'at' | 'line'> }
@@ -48,7 +53,14 @@ export function createChecker(runLines: RunLines, mayRun: (scenario: Scenario) =
     };
     await Promise.resolve(); // so that `latest` is set before a listener can ask again
     const parsed = parse(text);
-    if (!parsed.ok) return publish({ text, kind: 'errors', errors: parsed.errors });
+    if (!parsed.ok) {
+      const { errors } = parsed;
+      // If the download fails, the messages list keywords in place of examples.
+      const examples = errors.some(mayNeedExamples)
+        ? await import('../../faq/scriptExamples.ts').catch(() => null)
+        : null;
+      return publish({ text, kind: 'errors', errors, findExamples: examples?.findExamples });
+    }
     const { scenario } = parsed;
     if (!mayRun(scenario)) return publish({ text, kind: 'code', scenario });
     let reportedAt = performance.now();

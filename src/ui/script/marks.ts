@@ -128,7 +128,7 @@ function outcomeText(outcome: LineOutcome, written: string): string {
 
 export function lineNotes(check: ScriptCheck): LineNote[] {
   if (check.kind === 'errors') {
-    return adviceOn(check.text, check.errors).map(({ error, message, correction }) => ({
+    return adviceOn(check.text, check.errors, check.findExamples).map(({ error, message, correction }) => ({
       line: error.line,
       tone: 'warning',
       text: message,

@@ -18,8 +18,15 @@ export interface Advice {
 /** Trying out corrections takes a while in a long text, so only the first errors get one. */
 const CHARACTERS_TO_CORRECT = 50_000;
 
-/** The lines of `text` must end with LF. */
-export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice[] {
+/** Returns the lines of the quick reference that fit a refused line. */
+export type FindExamples = (line: string) => readonly string[];
+
+/** Whether the parser hasn't understood a word, so that an example may help. */
+export const mayNeedExamples = ({ code }: ScenarioError): boolean =>
+  ['unexpected', 'unknown-process', 'bad-number', 'no-client'].includes(code);
+
+/** The lines of `text` must end with LF. A message has a line for each of its examples. */
+export function adviceOn(text: string, errors: readonly ScenarioError[], findExamples?: FindExamples): Advice[] {
   const lines = text.split('\n');
   return errors.map((found, i) => {
     const result = i * text.length < CHARACTERS_TO_CORRECT ? correctionOf(text, found) : null;
@@ -28,7 +35,7 @@ export function adviceOn(text: string, errors: readonly ScenarioError[]): Advice
     const message =
       result && 'code' in result
         ? choicesMessage(error, result)
-        : messageOf(error, correction, lines[error.line - 1] ?? '');
+        : messageOf(error, correction, lines[error.line - 1] ?? '', findExamples);
     return { error, correction, message };
   });
 }
@@ -41,7 +48,12 @@ function choicesMessage(error: ScenarioError, ambiguity: Ambiguity): string {
   return sentences(problem, ambiguityText(ambiguity));
 }
 
-function messageOf(error: ScenarioError, correction: Correction | null, line: string): string {
+function messageOf(
+  error: ScenarioError,
+  correction: Correction | null,
+  line: string,
+  findExamples?: FindExamples,
+): string {
   if (correction?.movedTo === 'script') return t`This line belongs to the script, which ends at “by hand”.`;
   if (error.code === 'bare-condition' && correction?.label.startsWith('timeout'))
     return t`A server has to win an election to lead. Let it time out first.`;
@@ -57,8 +69,17 @@ function messageOf(error: ScenarioError, correction: Correction | null, line: st
   return (
     missingMessagePhrase(read, rest) ??
     misusedWordText(rest) ??
-    sentences(syntaxErrorText(error), missingPhraseHint(line) ?? syntaxErrorHint(error))
+    sentences(
+      syntaxErrorText(error),
+      missingPhraseHint(line) ?? examplesText(error, line, findExamples) ?? syntaxErrorHint(error),
+    )
   );
+}
+
+function examplesText(error: ScenarioError, line: string, findExamples?: FindExamples): string | null {
+  if (!mayNeedExamples(error) || ('meant' in error && error.meant?.length)) return null;
+  const examples = findExamples?.(line) ?? [];
+  return examples.length === 0 ? null : [t`Similar examples:`, ...examples].join('\n  ');
 }
 
 export function correctionText({ label, movedTo }: Correction): string {

@@ -79,7 +79,7 @@ const TEXTS: { readonly [C in SyntaxProblem['code']]: (problem: SyntaxProblem & 
       Number(found) > 2 &&
         Number(found) <= SETUP_OPTIONS.servers.bounds[1] &&
         t`For ${found} servers, write "raft 1", and "nodes ${found}" below it.`,
-      t`This scenario uses format ${found}, which is newer than this page. Reload the page, or use format 1.`,
+      t`This version of Raft Playground can’t read format ${found}. Write "raft 1", or use a newer version.`,
     ),
   'unknown-format': ({ found }) => t`There is no format "${truncate(found)}". The first line is "raft 1".`,
   'second-scenario': ({ firstLine }) =>

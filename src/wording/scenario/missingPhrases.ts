@@ -60,7 +60,7 @@ export function missingPhraseHint(line: string): string | null {
     return t`To start from given logs, write the terms of all servers in one line of the setup: ${example}`;
   }
   const asked =
-    /\b(?:get|read|put|write|set|append|cas) .* (?:on|at|from) (?:the )?(n\d+|s\d+|(?:node|server) ?\d+|leader|\$\w+)\s*…?$/.exec(
+    /\b(?:get|read|put|write|set|append|cas) .* (?:on|at|from) (?:the )?(n\d+|s\d+|(?:node|server) ?\d+|(?:old |new )?leader|\$\w+)\s*…?$/.exec(
       code,
     )?.[1];
   if (asked) {

@@ -1,12 +1,15 @@
 // A quick reference of the scenario language, with one example of each construct in the parser's order.
 
 import type { CommandType } from '../../model/scenario/command.ts';
-import { DEFAULT_SETUP } from '../../model/scenario/setup.ts';
+import { BUG_IDS, DEFAULT_SETUP, SETUP_FIELDS, SETUP_OPTIONS, type SetupField } from '../../model/scenario/setup.ts';
 import { COMMAND_WORDS } from '../../scenario/commands.ts';
 import { SELECTOR_WORDS } from '../../scenario/selectors.ts';
 import { printAllOptions } from '../../scenario/setupLines.ts';
 import type { STATEMENT_KEYWORDS } from '../../scenario/statements.ts';
 import { perLanguage, t, verbatim } from '../../translations/translate.ts';
+import { BUG_TEXTS } from '../bugs/bugTexts.ts';
+import { sentences } from '../text/richText.ts';
+import { SETUP_OPTION_TEXTS } from './setupOptions.ts';
 
 /** These keywords need no example, because the examples of other keywords include them. */
 type CoveredKeyword = 'about' | 'reveal';
@@ -25,7 +28,7 @@ const statementExamples = (): {
   show: t`show servers, logs, terms; stop All have the entry.`,
   stop: t`about leader; stop It sends heartbeats.`,
   question: t`question How many of three may crash? { choice One; correct; because Two remain; choice Two; because One is too few }; reveal`,
-  goal: t`goal Crash the leader. { reach no leader; hint Press X.; solve crash leader }`,
+  goal: t`goal Crash the leader. { reach no leader; hint Click it.; solve crash leader }`,
   wait: 'wait 100..300',
   repeat: verbatim`repeat 3 { crash any up; wait 500 }`,
   if: verbatim`if no leader { restart down }`,
@@ -37,90 +40,204 @@ const statementExamples = (): {
 });
 
 const commandExamples = (): { readonly [W in CommandType]: string } => ({
-  call: 'call c1 put x 1',
-  'give-up': 'give-up c1',
+  call: t`call c1 put x 1  # or get, append, delete and cas`,
+  'give-up': t`give-up c1  # stops retrying its request`,
   start: 'start leader 101',
   workload: t`workload  # clients keep sending`,
   nemesis: t`nemesis  # random faults`,
   crash: 'crash leader',
-  restart: 'restart down',
-  pause: 'pause n1',
+  restart: t`restart down  # all that have crashed`,
+  pause: t`pause n1  # stalls a server or a worker`,
   resume: 'resume n1',
-  timeout: verbatim`timeout any follower`,
+  timeout: t`timeout any follower  # it starts an election`,
   heartbeat: t`heartbeat leader  # sends one now`,
   sync: t`sync n2  # its disk write is done now`,
   transfer: t`transfer n3  # n3 becomes the leader`,
   add: t`add n6  # or: add n6 as learner`,
-  remove: 'remove n2',
+  remove: t`remove n2  # from the members`,
   promote: t`promote n6  # a learner gets a vote`,
   demote: t`demote n3  # a voter becomes a learner`,
   replace: 'replace n2, n3 by n6, n7',
   recover: t`recover n1  # by force: n1 becomes the only member`,
   switch: verbatim`switch prevote on`,
   change: 'change window 8',
-  snapshot: 'snapshot n2',
+  snapshot: t`snapshot n2  # compacts its log now`,
   wipe: t`wipe n1  # loses its disk`,
   backup: t`backup n1  # copies its disk`,
   restore: t`restore n1  # its disk is as it was then`,
-  disk: 'disk followers 5..10',
+  disk: t`disk followers 5..10  # a slow disk: ms for each write`,
   apply: t`apply n3 500  # ms for each entry`,
-  clock: 'clock n3 50%',
-  cut: 'cut leader <> n2',
+  clock: t`clock n3 50%  # its clock runs slow or fast`,
+  cut: t`cut leader <> n2  # a link, or with > one direction`,
   mend: 'mend leader <> n2',
-  link: 'link n1 <> n2 loss 10%',
+  link: t`link n1 <> n2 loss 10%  # loses a share of the messages`,
   partition: 'partition n1, n2 | rest',
   heal: t`heal  # ends all cuts`,
   disconnect: 'disconnect leader',
   connect: 'connect disconnected',
   network: 'network unreliable',
-  drop: 'drop next AppendEntries leader > n3',
+  drop: t`drop next AppendEntries leader > n3  # loses one message`,
   duplicate: 'duplicate next RequestVoteReply n3 > n1',
   deliver: 'deliver next RequestVote n1 > n3',
-  delay: 'delay next AppendEntries n1 > n3 50',
+  delay: t`delay next AppendEntries n1 > n3 50  # one message is late`,
   bug: verbatim`bug on vote-twice on n3`,
   rule: 'rule electionQuorum {\n  return Math.floor(servers / 2) + 1;\n}',
 });
 
-/** Example conditions that work in any cluster. */
-export const CONDITION_EXAMPLES = [
+const commandLines = (): string[] => [
+  ...COMMAND_WORDS.map((word) => commandExamples()[word]),
+  t`call c1 get x via n2  # reads from this server only`,
+  t`call c1 cas x 1 2  # compare and swap: from 1 to 2`,
+  t`link all latency 100..200  # a slow network delays all messages`,
+  t`drop next answer servers > c1  # the client’s reply is lost`,
+  t`call c1 join 100  # with shards: groups start at 100`,
+  verbatim`call c1 leave 100`,
+  t`call c1 move 3 to 101  # moves shard 3 to group 101`,
+  t`crash leader of 100  # of this group, with shards`,
+];
+
+/** Each can follow `await`. Those about shards or a job need such a setup. */
+export const conditionExamples = (): string[] => [
   'leader',
-  'leader != n3',
-  verbatim`new leader`,
-  'no leader',
-  'committed x=1 on 3',
-  'applied 4 on 3',
-  'value x=1 on n2',
-  'value x=1 on majority',
-  'n3.commitIndex >= 5',
-  'leader.nextIndex for n3 = 5',
-  'messages <= 42',
-  'answered',
-  'not answered',
-  'answer c1 = 5',
-  'no violation',
-  'violation',
-  'linearizable',
-  'not linearizable',
-  'terms agree',
-  verbatim`logs agree`,
-  'voters = n1, n2, n4',
-  'learners = n3',
-  'witnesses = none',
-  'n3.voters = n1, n2',
-  'n3.leader = n1',
-  'joint',
-  'appends once',
-  'harm two-leaders',
+  verbatim`leader != n3`,
+  t`new leader  # of a later term, whichever server it is`,
+  verbatim`no leader`,
+  t`count of leaders = 1  # how many servers lead`,
+  t`committed x=1 on 3  # by at least 3 servers`,
+  t`applied 4 on 3  # entry 4, by at least 3 servers`,
+  t`value x=1 on n2  # its store has this key and value`,
+  verbatim`value x=1 on majority`,
+  t`value x=none on servers  # the key is missing or deleted`,
+  t`n3.role = candidate  # its state, such as follower or down`,
+  t`n3.role = voter  # or learner, or witness`,
+  t`any server.currentTerm > 5  # a term has increased`,
+  t`n3.votedFor = n1  # whom it has voted for`,
+  verbatim`n3.commitIndex >= 5`,
+  t`n3.lastApplied = leader.commitIndex  # it has caught up`,
+  t`n3.lastIndex - n3.snapshotIndex < 20  # the length or size of its log`,
+  t`n3.snapshotIndex > 0  # it has taken or installed a snapshot`,
+  verbatim`leader.nextIndex for n3 = 5`,
+  t`leader.matchIndex for n3 >= 5  # what is replicated there`,
+  t`messages <= 42  # how many were sent`,
+  t`elections <= 2  # how many have started`,
+  t`now < 2000  # the time in ms`,
+  t`answered  # all requests are done`,
+  t`not answered  # a request is pending, or has timed out`,
+  t`answer c1 = 5  # the client’s last result`,
+  t`answer c1 = ok  # a write has succeeded; a failed cas is refused`,
+  t`no violation  # safety: no guarantee is broken`,
+  t`violation  # any guarantee is broken`,
+  t`violation I2  # Election Safety is broken`,
+  t`linearizable  # the history is consistent`,
+  t`not linearizable  # as after a stale read`,
+  t`terms agree  # all are the same`,
+  t`logs agree  # all have converged, and are the same`,
+  t`voters = n1, n2, n4  # the cluster’s members`,
+  verbatim`learners = n3`,
+  verbatim`witnesses = none`,
+  verbatim`n3.voters = n1, n2`,
+  verbatim`n3.learners = none`,
+  verbatim`n3.witnesses = none`,
+  t`n3.members = n1, n2, n3  # in its own configuration`,
+  t`n3.leader = n1  # the leader that it knows`,
+  t`joint  # a joint consensus is under way`,
+  t`appends once  # no duplicate was executed`,
+  verbatim`harm two-leaders`,
+  t`harm lost-write  # confirmed data is lost`,
+  t`shard 3 at 100  # this group owns and serves it`,
+  t`settled  # all shards have moved or migrated`,
+  t`balanced 100  # the shards are spread evenly`,
+  verbatim`members 100 = n1 n2`,
+  verbatim`moved least`,
+  verbatim`queries agree`,
+  t`n3.config = 2  # its shard configuration`,
+  t`job done  # MapReduce has finished`,
+  t`output matches  # the job’s result is correct`,
+  t`completed of map = 3  # how many tasks are done`,
+  t`attempts of map > 3  # a task was reassigned or retried`,
 ];
-export const SHARD_CONDITION_EXAMPLES = [
-  'shard 3 at 100',
-  'settled',
-  'balanced 100',
-  'members 100 = n1 n2',
-  'moved least',
-  'queries agree',
+
+/** No condition says these by itself. */
+const comparisonExamples = (): string[] => [
+  t`let l = leader; wait 1s; expect leader = $l  # the same leader has stayed, unchanged`,
+  t`let l = leader; crash $l; await leader != $l  # it has changed to another, different server`,
+  t`if answer c1 = ok { expect answer c2 = refused }  # compares two clients’ answers`,
 ];
-export const JOB_CONDITION_EXAMPLES = ['job done', 'output matches'];
+
+/** A value other than the default, for each option. */
+const OPTION_VALUES: Readonly<Record<SetupField, string>> = {
+  servers: '3',
+  spares: '2',
+  hiddenSpares: '0',
+  shards: '10',
+  groups: '2',
+  controllers: '1',
+  handover: 'clerk',
+  clerks: '2',
+  seed: '7',
+  profile: 'etcd',
+  latency: '50..100',
+  loss: '10%',
+  duplicate: '10%',
+  bandwidth: '100',
+  election: '300..600',
+  heartbeat: '100',
+  network: 'labrpc',
+  disk: '5..10',
+  apply: '5',
+  snapshot: '1000',
+  snapshotEvery: '10',
+  snapshotKeep: '5',
+  batch: '10',
+  window: '8',
+  chunk: '100',
+  retry: '500',
+  noop: 'off',
+  conflictHints: 'off',
+  prevote: 'on',
+  checkQuorum: 'on',
+  readIndex: 'on',
+  leaseReads: 'on',
+  followerReads: 'on',
+  priorities: 'on',
+};
+
+function optionExample(field: SetupField): Example {
+  const { label, name, hint } = SETUP_OPTION_TEXTS[field];
+  const value = OPTION_VALUES[field];
+  // The label of a switch says what it does when it's on.
+  const line = `${SETUP_OPTIONS[field].keyword} ${value}  # ${t(value === 'on' ? label : name)}`;
+  return { kind: 'statement', line, about: sentences(t(name), hint && t(hint)) };
+}
+
+const setupExamples = (): Example[] => [
+  ...SETUP_FIELDS.map(optionExample),
+  { kind: 'statement', line: t`job wordcount workers 3 splits 8 reduces 2  # a MapReduce job with 8 map tasks` },
+];
+
+const bugExamples = (): string[] => BUG_IDS.map((bug) => `bug ${bug}  # ${t(BUG_TEXTS[bug].title)}`);
+
+/** A line of the reference that an error can show. `about` has further words by which it's found. */
+export interface Example {
+  readonly kind: 'statement' | 'condition' | 'bug';
+  readonly line: string;
+  readonly about?: string;
+}
+
+/** The examples of lessons and of code are left out, because they are too long for a message. */
+export const listExamples = perLanguage((): readonly Example[] => {
+  const { show, stop, question, goal, ...statements } = statementExamples();
+  const ofKind = (kind: Example['kind'], lines: string[]): Example[] => lines.map((line) => ({ kind, line }));
+  return [
+    ...ofKind(
+      'statement',
+      [...commandLines(), ...Object.values(statements)].filter((line) => !line.includes('\n')),
+    ),
+    ...setupExamples(),
+    ...ofKind('condition', [...conditionExamples(), ...comparisonExamples()]),
+    ...ofKind('bug', bugExamples()),
+  ];
+});
 
 interface ReferenceSection {
   readonly title: string;
@@ -133,11 +250,11 @@ export const essentialReference = (): readonly ReferenceSection[] => [
     title: t`Most used`,
     lines: [
       t`await leader  # waits until it’s true`,
-      commandExamples().call,
+      'call c1 put x 1',
       'wait 200ms',
       t`expect value x=1 on n2  # checks now`,
-      commandExamples().crash,
-      commandExamples().restart,
+      'crash leader',
+      'restart down',
     ],
   },
   {
@@ -160,19 +277,20 @@ function withUnit(option: string): string {
 export const scenarioReference = perLanguage((): readonly ReferenceSection[] => [
   {
     title: t`Commands [as part of the scenario language]`,
-    lines: [
-      ...COMMAND_WORDS.map((word) => commandExamples()[word]),
-      t`call c1 join 100  # with shards: groups start at 100`,
-      verbatim`call c1 leave 100`,
-    ],
+    lines: commandLines(),
   },
   {
     title: t`Waiting, checking and repeating`,
-    lines: [...Object.values(statementExamples()), t`@900 heal  # at 900 ms`, t`+200 heal  # 200 ms later`],
+    lines: [
+      ...Object.values(statementExamples()),
+      ...comparisonExamples(),
+      t`@900 heal  # at 900 ms`,
+      t`+200 heal  # 200 ms later`,
+    ],
   },
   {
     title: t`Conditions, after await, expect, always or if`,
-    lines: [...CONDITION_EXAMPLES, ...SHARD_CONDITION_EXAMPLES, ...JOB_CONDITION_EXAMPLES],
+    lines: conditionExamples(),
   },
   {
     title: t`Who a command is for`,
@@ -196,4 +314,27 @@ export const scenarioReference = perLanguage((): readonly ReferenceSection[] => 
       verbatim`vary none | bug vote-twice`,
     ],
   },
+  { title: t`Setup, with other values`, lines: setupExamples().map(({ line }) => line) },
+  { title: t`Bugs, for the setup`, lines: bugExamples() },
 ]);
+
+/** Returns the example lines that begin with the word, or else one line that contains it. */
+export function keywordExamples(word: string): readonly string[] {
+  // The last two sections would repeat an option, or list every bug.
+  const examples = scenarioReference()
+    .slice(0, -2)
+    .flatMap(({ lines }) => lines);
+  const own = examples.filter((line) => line.startsWith(`${word} `));
+  return own.length > 0
+    ? own
+    : examples
+        .filter(
+          (line) =>
+            line !== word &&
+            line
+              .replace(/#.*/, '')
+              .split(/[\s,]+/)
+              .includes(word),
+        )
+        .slice(0, 1);
+}

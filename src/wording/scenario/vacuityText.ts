@@ -66,6 +66,16 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
         t`To check that another server leads, use “leader != ${server}”.`,
       );
     }
+    case 'true-before-fault':
+      return sentences(
+        t`This was already true before line ${vacuity.commandLine}, so it says nothing about that fault.`,
+        t`To check for another leader, put “let l = leader” before the fault, and use “leader != $l”.`,
+      );
+    case 'no-leader':
+      return sentences(
+        t`This passes because nobody leads. If you mean that, use “no leader”.`,
+        t`To check that the leader has stayed, put “let l = leader” before the fault, and use “leader = $l”.`,
+      );
     case 'earlier-election':
     case 'no-old-leader': {
       const naming = verbatim`let old = leader`;

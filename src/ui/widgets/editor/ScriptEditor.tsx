@@ -4,7 +4,7 @@ import { BookOpen } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useMemo, useState } from 'react';
 import { t } from '../../../translations/translate.ts';
 import type { LineVisit } from '../../../wire/lines.ts';
-import { essentialReference, scenarioReference } from '../../../wording/scenario/reference.ts';
+import { lazyView } from '../../lazy/lazyView.ts';
 import type { ScriptCheck } from '../../script/checker.ts';
 import { lineMarks, lineNotes, type Review, TONE_SIGNS, verdictOf } from '../../script/marks.ts';
 import type { Typing } from '../../script/textHistory.ts';
@@ -44,6 +44,8 @@ interface Props {
   /** What stands beside the verdict. */
   readonly children?: ReactNode;
 }
+
+const Reference = lazyView(() => import('./QuickReference.tsx'));
 
 const NO_ERRORS: readonly never[] = [];
 
@@ -127,19 +129,5 @@ export function ScriptEditor(props: Props): ReactNode {
         {props.children}
       </div>
     </div>
-  );
-}
-
-function Reference(): ReactNode {
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section className="script-reference" aria-label={t`Scenario language`} tabIndex={0}>
-      {[...essentialReference(), ...scenarioReference()].map(({ title, lines }) => (
-        <div key={title}>
-          <h3 className="heading">{title}</h3>
-          <pre translate="no">{lines.join('\n')}</pre>
-        </div>
-      ))}
-    </section>
   );
 }

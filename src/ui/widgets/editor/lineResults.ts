@@ -168,6 +168,7 @@ const theme = EditorView.theme({
     font: 'var(--weight) var(--text-xs) / var(--leading) var(--font-text)',
     whiteSpace: 'normal',
   },
+  '.line-note div': { whiteSpace: 'pre-wrap' },
   '.line-note button': {
     minHeight: '1.75rem',
     marginTop: 'var(--space-1)',

@@ -4,7 +4,7 @@ import { indentOnInput, indentService, matchBrackets } from '@codemirror/languag
 import { EditorState, type Extension, RangeSetBuilder } from '@codemirror/state';
 import { Decoration, type DecorationSet, type EditorView, keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { highlightLine } from '../../../scenario/highlight.ts';
-import { keywordExamples, keywordHelpText, type Suggestions, suggestionsFor } from './suggestions.ts';
+import { keywordHelpText, type Suggestions, suggestionsFor } from './suggestions.ts';
 
 /** Highlights the visible lines. */
 function decorate({ state, visibleRanges }: EditorView): DecorationSet {
@@ -59,9 +59,10 @@ function complete({ state, pos, explicit }: CompletionContext): CompletionResult
 }
 
 /** What a word means, with examples. */
-function about(word: string): Node | null {
+async function about(word: string): Promise<Node | null> {
   const meaning = keywordHelpText(word);
-  const examples = keywordExamples(word);
+  const reference = await import('../../../wording/scenario/reference.ts').catch(() => null);
+  const examples = reference?.keywordExamples(word) ?? [];
   if (meaning === null && examples.length === 0) return null;
   const info = document.createElement('div');
   info.append(meaning ?? '');

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { LONG } from '../../../../scripts/suites.ts';
 import { PRESETS } from '../../../content/presets/presets.ts';
-import { keywordExamples, keywordHelpText, suggestionsFor } from './suggestions.ts';
+import { keywordExamples } from '../../../wording/scenario/reference.ts';
+import { keywordHelpText, suggestionsFor } from './suggestions.ts';
 
 const suggested = (before: string) => suggestionsFor(`raft 1\n${before}`).words;
 
@@ -28,7 +29,7 @@ it('a word is explained by the texts of the page', () => {
   expect(keywordHelpText('latency')).toBe('Delay. One way, chosen at random for each message.');
   expect(keywordHelpText('vote-twice')).toBe('Votes twice in a term.');
   expect(keywordHelpText('heal')).toBeNull();
-  expect(keywordExamples('disk')).toEqual(['disk followers 5..10', 'disk 0']);
+  expect(keywordExamples('disk')).toEqual([expect.stringMatching(/^disk followers 5..10 /), 'disk 0']);
   expect(keywordExamples('within')).toEqual(['await leader within 500']);
 });
 

@@ -7,7 +7,6 @@ import { synonymsOf } from '../../../scenario/synonyms.ts';
 import { t } from '../../../translations/translate.ts';
 import { BUG_TEXTS } from '../../../wording/bugs/bugTexts.ts';
 import { GLOSSARY, type GlossaryTerm } from '../../../wording/glossary.ts';
-import { scenarioReference } from '../../../wording/scenario/reference.ts';
 import { SETUP_OPTION_TEXTS } from '../../../wording/scenario/setupOptions.ts';
 import { sentences, withFullStop } from '../../../wording/text/richText.ts';
 
@@ -54,13 +53,4 @@ export function keywordHelpText(word: string): string | null {
     return sentences(withFullStop(t(label)), hint && withFullStop(t(hint)));
   }
   return Object.hasOwn(GLOSSARY, word) ? t(GLOSSARY[word as GlossaryTerm].meaning) : null;
-}
-
-/** Returns the example lines that begin with the word, or else one line that contains it. */
-export function keywordExamples(word: string): readonly string[] {
-  const examples = scenarioReference().flatMap(({ lines }) => lines);
-  const own = examples.filter((line) => line.startsWith(`${word} `));
-  return own.length > 0
-    ? own
-    : examples.filter((line) => line !== word && line.split(/[\s,]+/).includes(word)).slice(0, 1);
 }
