@@ -4,7 +4,7 @@ import { groupBy } from '../../model/base/groupBy.ts';
 import { portOf } from './addresses.ts';
 import { type EvidenceLine, findElectionCause } from './causes.ts';
 import { markDowntime } from './downtime.ts';
-import { isInLogs, type MergedElection, mergeElections } from './elections.ts';
+import { listProvenElections, type MergedElection, mergeElections } from './elections.ts';
 import { markElectionTimes, showsCandidacy } from './electionTimes.ts';
 import { addImpliedLeaders } from './impliedLeaders.ts';
 import { type LogEvent, type LogEventKind, STATUS_EVENT_KINDS, toLogLine } from './logEvent.ts';
@@ -162,7 +162,7 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
     files: files.map(({ name }) => name),
     members,
     status: { ...status, periods: markDowntime(system, status.periods, events, files, members.length) },
-    elections: elections.filter(isInLogs).map((election) => toLoggedElection(election, system, size)),
+    elections: listProvenElections(elections).map((election) => toLoggedElection(election, system, size)),
     remarks,
   };
 }

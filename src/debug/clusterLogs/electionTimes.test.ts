@@ -76,9 +76,7 @@ describe('a follower', () => {
     ['joins', [hears(0, 'MsgHeartbeat', 0), etcd(0, 'became follower at term 8'), follows(0)]],
     ['returns', [hears(0, 'MsgHeartbeat'), etcd(0, 'became follower at term 8'), follows(0)]],
     ['only gets a heartbeat', [hears(0, 'MsgHeartbeat', 0)]],
-    ['restarts after another leader', [follows(0, B, 7), starts(60, 7), hears(60, 'MsgApp'), follows(60)]],
     ['only names its leader', [follows(0)]],
-    ['changes its leader', [etcd(0, `changed leader from ${B} to ${C} at term 8`)]],
     ['finds its leader after a PreVote', [etcd(0, 'became pre-candidate at term 8'), loses(0, C), follows(2)]],
     ['may have found its leader again', [loses(0, C), follows(0.5)]],
     ['of hashicorp/raft only names its leader', [hFollows(0)]],
@@ -93,6 +91,11 @@ describe('a follower', () => {
   it.each<[string, string[]]>([
     ['votes for the winner', [answers(9, 'cast MsgVote for'), follows(10)]],
     ['gets the winner’s request', [hears(9, 'MsgVote'), follows(10)]],
+    [
+      'has handed over to the winner',
+      [etcd(9, `[term 7] starts to transfer leadership to ${C}`), hears(9, 'MsgVote'), loses(9, A), follows(10)],
+    ],
+    ['led long before its vote', [loses(0, A, 7), answers(9, 'cast MsgVote for'), follows(10)]],
     ['refuses the winner', [answers(9, 'rejected MsgVote from'), follows(10)]],
     ['gets the winner’s request late', [hears(10, 'MsgApp'), follows(10), answers(10, 'rejected MsgVote from')]],
     ['has just lost another leader', [loses(9, B), follows(10)]],
@@ -105,6 +108,18 @@ describe('a follower', () => {
 
   it.each<[string, string[]]>([
     ['lost another leader long before', [timesOut(0, 7), loses(0, B, 7), follows(60)]],
+    ['restarts after another leader', [follows(0, B, 7), starts(60, 7), hears(60, 'MsgApp'), follows(60)]],
+    ['changes its leader', [etcd(0, `changed leader from ${B} to ${C} at term 8`)]],
+    ['names the same leader in a higher term', [follows(0, C, 7), follows(60)]],
+    ['of hashicorp/raft names another leader', [hFollows(0).replace('c:1', 'b:1'), hFollows(60)]],
+    [
+      'reads a request when it wakes as a leader',
+      [
+        answers(60, 'ignored MsgVote from'),
+        hears(60, 'MsgVote'),
+        etcd(60, `changed leader from ${A} to ${C} at term 8`),
+      ],
+    ],
     ['voted long before', [answers(0, 'cast MsgVote for'), follows(60)]],
     ['voted for another member', [answers(60, 'cast MsgVote for', B), follows(60)]],
     ['stands when it returns', [starts(59, 7), timesOut(60, 7), hears(60, 'MsgApp'), follows(60)]],
@@ -163,6 +178,71 @@ describe.each(Object.keys(ACTUAL_ELECTIONS))('cut and filtered logs of %s', (nam
     });
 });
 
+describe.each(['etcd-text', 'etcd-json'])('filtered logs of %s', (name) => {
+  const NAMED = /(?:(?:elected leader|changed leader from \w+ to) \w+|became leader) at term (\d+)/;
+  // One of the sample's leaders is paused. A learner gets no requests for votes, and never times out.
+  const members = sampleLogLines(name);
+  const learner = members[0]!.filter((line) => !/Vote|candidate|election|lost leader|became leader/.test(line));
+  const excerpt = fc.record({
+    log: fc.constantFrom(0, 1, 2, 3),
+    words: fc.constantFrom('', 'leader', 'elected leader'),
+    tail: fc.constantFrom(5, 30, 100, 300, 100_000),
+  });
+
+  for (const [runs, suite] of propertySuites({ seed: 1, numRuns: 200 }))
+    it('list each rise of the leader’s term, and each later leader of the timeline', suite, async () => {
+      const property = fc.property(
+        fc.uniqueArray(excerpt, { minLength: 1, maxLength: 2, selector: ({ log }) => log % 3 }),
+        (chosen) => {
+          const excerpts = chosen.map(({ log, words, tail }) =>
+            [...members, learner][log]!.filter((line) => line.includes(words)).slice(-tail),
+          );
+          const clusters = analyzeLogLines(excerpts);
+          const listed = clusters
+            .flatMap(({ elections }) => elections)
+            .filter(({ leader }) => leader)
+            .map(({ term }) => term);
+          for (const lines of excerpts) {
+            const terms = lines.map((line) => Number(NAMED.exec(line)?.[1])).filter(Boolean);
+            expect(listed).toEqual(expect.arrayContaining(terms.filter((term) => term > terms[0]!)));
+          }
+          for (const { status } of clusters) {
+            const drawn = status.periods.flatMap(({ term }) => term ?? []);
+            expect(listed).toEqual(expect.arrayContaining(drawn.filter((term) => term > drawn[0]!)));
+          }
+        },
+      );
+      await fc.assert(property, runs);
+    });
+});
+
+it('takes the winner from Consul’s announcement, but no time, and forgets the failed call to it', () => {
+  const { elections, status } = report([
+    hTimesOut(0, 'c:1'),
+    hashicorp(0, 'entering candidate state: node="Node at a:1 [Candidate]" term=5'),
+    hashicorp(0, 'failed to make requestVote RPC: target="{Voter s3 c:1}" error=EOF'),
+    hashicorp(10, 'Adding LAN server: server="s3 (Addr: tcp/c:1) (DC: dc1)"'),
+    hashicorp(12, 'entering follower state: follower="Node at a:1 [Follower]" leader='),
+    hashicorp(12, 'New leader elected: payload=s3'),
+  ]);
+  expect(elections).toMatchObject([{ leader: 'c:1', time: null }]);
+  expect(status).toMatchObject({ leader: 'c:1', isSinceExact: false, links: [] });
+});
+
+it('counts a member’s own win once, although Consul announces it too', () => {
+  const label = hashicorp(0, 'Adding LAN server: server="s1 (Addr: tcp/192.0.2.1:1) (DC: dc1)"');
+  expect(times([label, ...hWins(5, 2), hashicorp(5, 'New leader elected: payload=s1')])).toEqual([5]);
+});
+
+it('doesn’t read one second backwards because some of its lines have whole seconds', () => {
+  const lines = [
+    `${iso(0.32)} I | rafthttp: peer ${B} became active`,
+    hears(0, 'MsgApp'),
+    etcd(0, `changed leader from ${B} to ${C} at term 8`),
+  ];
+  expect(report(lines).elections).toMatchObject([{ leader: C, previous: B }]);
+});
+
 it('lists an election of two rounds that a follower’s log shows, without a time', () => {
   const { elections } = report([follows(0), loses(3600, C, 9), follows(3602.5, B, 10)]);
   expect(elections).toMatchObject([{ term: 10, leader: B, time: null }]);
@@ -174,7 +254,10 @@ it('dates an election without a winner by its beginning', () => {
 
 it('names no winner for the terms that a member has missed', () => {
   const { elections } = report([leads(0, 8), follows(60, B, 10)]);
-  expect(elections.at(-1)).toMatchObject({ firstTerm: 9, term: null, leader: null });
+  expect(elections.slice(1)).toMatchObject([
+    { firstTerm: 9, term: null, leader: null },
+    { term: 10, leader: B, time: null },
+  ]);
 });
 
 it.each<[string, string[]]>([

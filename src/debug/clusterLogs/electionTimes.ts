@@ -29,11 +29,17 @@ function datesElection(
   after: readonly LogEvent[],
 ): boolean {
   const leader = event.peer ?? member;
+  // Consul's announcement comes by gossip, and may be late.
+  if (event.announced !== undefined) return false;
   if (leader === member) return true;
   const isNear = (line: LogEvent): boolean => Math.abs(msBetween(line, event) ?? 0) <= SAME_MOMENT_MS;
   const lost = before.find(({ kind, peer }) => peer && LOSS_KINDS.includes(kind))?.peer ?? event.oldLeader ?? known;
-  // The winner's first entries can overtake its request. A leader that was paused gets both long after they were sent.
-  const requests = [...before, ...(lost === member ? [] : after.filter(({ kind }) => kind === 'refuses-vote'))];
+  // A leader that was paused reads all that was sent meanwhile at once. One that hands over is awake.
+  const end = firstEventOfKind(before, 'starts', 'no-majority', 'hears-term', ...LOSS_KINDS) ?? event;
+  const isAwake = end.kind === 'starts' || before.some((line) => line.kind === 'hands-over' && isNear(line));
+  if (lost === member && isNear(end) && !isAwake) return false;
+  // The winner's first entries can overtake its request.
+  const requests = [...before, ...after.filter(({ kind }) => kind === 'refuses-vote')];
   if (requests.some((line) => line.peer === leader && isRequest(line) && isNear(line))) return true;
   // A member that starts hasn't just had a leader.
   const loss = firstEventOfKind(before, 'starts', ...LOSS_KINDS);

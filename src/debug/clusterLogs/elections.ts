@@ -18,14 +18,36 @@ export interface MergedElection {
   /** The part of each member's log that is about this election. */
   spans: ElectionSpan[];
   readonly ms: number | null;
+  /** Whether a log names another leader before this one. */
+  readonly changesLeader: boolean;
 }
 
 const isDated = ({ outcome }: Pick<ElectionSpan, 'outcome'>): boolean => !!outcome?.event.datesElection;
 
-/** Returns whether the logs show when the election was won or how it began, and not only who leads in its term. */
-export const isInLogs = (election: MergedElection): boolean =>
+/** Returns whether the logs show when the election was won or how it began, and not only who has won it. */
+export const isWitnessed = (election: MergedElection): boolean =>
   isDated(election) ||
   election.spans.some((span) => leavesTerm(span) && (showsElection(span) || span.during.some(showsCandidacy)));
+
+/** Whether a member's log names one leader, and then another. `changed leader from` does that in one line. */
+const changesLeader = ({ oldLeader, outcome }: ElectionSpan): boolean =>
+  oldLeader !== null && outcome !== null && outcome.leader !== oldLeader;
+
+/**
+ * Returns the elections that the logs prove. If they name a leader, and then one of a higher term, an election has
+ * happened, even if nothing shows when. The first leader may have led for weeks.
+ */
+export function listProvenElections(elections: readonly MergedElection[]): MergedElection[] {
+  const firstWon = [
+    ...groupBy(
+      elections.filter(({ term }) => term !== null),
+      ({ era }) => era,
+    ).values(),
+  ].map(([first]) => first);
+  const hasHigherTerm = ({ era, term }: MergedElection): boolean =>
+    firstWon.some((first) => first?.era === era && (first.term ?? 0) < (term ?? 0));
+  return elections.filter((election) => isWitnessed(election) || hasHigherTerm(election) || election.changesLeader);
+}
 
 /** Lines without terms belong to the same election if their times differ by at most this. */
 const SAME_TIME_MS = 10_000;
@@ -102,6 +124,7 @@ function wonElections(spans: readonly ElectionSpan[]): MergedElection[] {
       outcome,
       spans: own,
       ms: spanTimeMs(best),
+      changesLeader: all.some(changesLeader),
     };
   });
 }
@@ -123,7 +146,7 @@ function runsUpTo(span: ElectionSpan, term: Term, lastWon: Term): boolean {
 function leavesTerm(span: ElectionSpan): boolean {
   const { outcome, oldTerm, oldLeader } = span;
   if (outcome?.term != null && oldTerm !== null) return outcome.term > oldTerm;
-  return !outcome || isDated(span) || outcome.leader !== oldLeader;
+  return !outcome || isDated(span) || outcome.event.announced !== undefined || outcome.leader !== oldLeader;
 }
 
 /** Returns whether there was no other leader between a log span and the next election with a known winner. */
@@ -161,7 +184,17 @@ function electionWithoutTerm(spans: ElectionSpan[]): MergedElection {
   const { era, oldTerm, during } = spans[0] as ElectionSpan;
   const outcome = best?.outcome ?? null;
   const ms = (outcome?.event ?? during[0])?.time?.ms ?? null;
-  return { era, term: null, oldTerm, leader: outcome?.leader ?? null, previous: null, outcome, spans, ms };
+  return {
+    era,
+    term: null,
+    oldTerm,
+    leader: outcome?.leader ?? null,
+    previous: null,
+    outcome,
+    spans,
+    ms,
+    changesLeader: spans.some(changesLeader),
+  };
 }
 
 /** Adds each log span without terms to the election that is nearest in time, or makes it a new election. */

@@ -165,9 +165,10 @@ const PATTERNS: readonly LogPattern[] = [
   [/cluster leadership lost/, () => ({ kind: 'loses-leadership' })],
   [/no known peers, aborting|EnableSingleNode disabled/i, () => ({ kind: 'no-leader', problem: 'no-peers' })],
   [/not part of (?:a )?stable configuration/i, () => ({ kind: 'no-leader', problem: 'not-a-voter' })],
+  [/failed to get previous log|Installed remote snapshot/i, () => ({ kind: 'has-leader' })],
   [
-    /failed to get previous log|Installed remote snapshot|New leader elected(?!, stepping)/i,
-    () => ({ kind: 'has-leader' }),
+    /New leader elected(?!, stepping)/i,
+    (_, text) => ({ kind: 'has-leader', announced: /(?:payload[=":]+|elected: (?!payload))([^\s"]+)/.exec(text)?.[1] }),
   ],
   leaderPattern(
     /failed to contact(?::|$| \S+ in (\S+))/i,

@@ -122,6 +122,8 @@ export interface ParsedLogLine {
   readonly names?: readonly (readonly [MemberId, string])[] | undefined;
   /** The address and name of a server of Consul or Nomad. It may belong to another region's cluster. */
   readonly label?: readonly [MemberId, string] | undefined;
+  /** The name of the server that Consul announces as the new leader. */
+  readonly announced?: string | undefined;
   /** The name of the member that wrote the line. */
   readonly name?: string | undefined;
   /** The number of members in the cluster. If this is set, `names` lists all members. */

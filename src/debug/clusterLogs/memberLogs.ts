@@ -1,5 +1,6 @@
 // Finds out which member wrote which log lines. Many lines don't name their writer, and a file may have lines of several members.
 import { groupBy } from '../../model/base/groupBy.ts';
+import { withAnnouncedLeaders } from './impliedLeaders.ts';
 import { ANY_ADDRESS, type LogEvent } from './logEvent.ts';
 import type { ClusterLogFile, LogStream } from './logFile.ts';
 import { hasYear, withYear } from './logTime.ts';
@@ -22,6 +23,7 @@ export const MAX_STEP_BACK_MS = 2000;
 export function splitLogsByMember(files: readonly ClusterLogFile[]): MemberLog[] {
   const everywhere = addressesIn(files.flatMap(({ streams }) => streams));
   const configured = files.flatMap(({ streams }) => streams.flatMap(({ lines }) => [...configuredIn(lines)]));
+  const labels = files.flatMap(({ streams }) => streams.flatMap(({ lines }) => lines.filter(({ label }) => label)));
   const times = files.flatMap(({ streams }) => streams.flatMap(({ lines }) => lines.flatMap(({ time }) => time ?? [])));
   const nearMs = (times.find(hasYear) ?? times[0])?.ms ?? 0;
   return files.flatMap(({ name, streams }) => {
@@ -35,7 +37,7 @@ export function splitLogsByMember(files: readonly ClusterLogFile[]): MemberLog[]
     return [...groupBy(withoutSecondTags(resolved), ({ system, source }) => `${system} ${source}`).values()]
       .flatMap(joinProcesses)
       .flatMap((stream) => divide(stream, stream.source === '' ? name : stream.source, configured))
-      .map((log) => ({ ...log, lines: withoutStaleLeases(log.lines) }));
+      .map((log) => ({ ...log, lines: withAnnouncedLeaders(withoutStaleLeases(log.lines), labels) }));
   });
 }
 
@@ -83,10 +85,14 @@ function withAddresses(event: LogEvent, addressOf: (id: string) => MemberId | un
   return { ...event, self, peer, leader, kind: event.kind === 'follows' && !peer ? 'has-leader' : event.kind };
 }
 
+/** Returns 1 if `to` is later. A log can mix whole seconds with exact times, and then only the seconds can be compared. */
+const compareTimes = (from: number, to: number): number =>
+  Math.sign(from % 1000 === 0 || to % 1000 === 0 ? Math.floor(to / 1000) - Math.floor(from / 1000) : to - from);
+
 /** `journalctl -r` and most log viewers put the newest line first. */
 export function oldestFirst<Line extends LogEvent>(lines: readonly Line[]): readonly Line[] {
   const times = lines.flatMap(({ time }) => (time ? [time.ms] : []));
-  const steps = times.slice(1).map((ms, i) => Math.sign(ms - (times[i] ?? ms)));
+  const steps = times.slice(1).map((ms, i) => compareTimes(times[i] ?? ms, ms));
   const backwards = steps.filter((step) => step < 0).length;
   return backwards > 2 * steps.filter((step) => step > 0).length ? lines.toReversed() : lines;
 }

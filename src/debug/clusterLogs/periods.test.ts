@@ -34,7 +34,7 @@ describe('a leader of etcd that is elected again', () => {
     expect(periods(follower)).toEqual(['2: 15 s', '3: 91 s', 'none: 1 s']);
     const { status, elections } = report(hears(type));
     expect(status).toMatchObject({ leadership: 'leader', leader: A, term: 3, isSinceExact: false, reason: null });
-    expect(elections).toEqual([]);
+    expect(elections).toMatchObject([{ term: 3, leader: A, time: null }]);
   });
 
   it('leads from when the first follower knew it, in either order of the files', () => {

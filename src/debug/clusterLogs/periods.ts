@@ -1,7 +1,7 @@
 // Lays a cluster's elections on one axis of time. This trusts the members' clocks, but never lets time go back.
 
 import { groupBy } from '../../model/base/groupBy.ts';
-import { isInLogs, type MergedElection } from './elections.ts';
+import { isWitnessed, type MergedElection } from './elections.ts';
 import type { MemberView } from './memberView.ts';
 import type { ClusterStatus, LeaderPeriod, LogSystem, LogTime } from './report.ts';
 import { type ElectionSpan, firstEventOfKind } from './spans.ts';
@@ -43,7 +43,7 @@ function spansBeforeLastLeader(own: readonly ElectionSpan[]): ElectionSpan[] {
 
 function changesIn(system: LogSystem, election: MergedElection): Change[] {
   const { spans, leader, previous, term, outcome } = election;
-  if (!isInLogs(election)) return [{ from: outcome?.event.time, leadership: 'leader', leader, term }];
+  if (!isWitnessed(election)) return [{ from: outcome?.event.time, leadership: 'leader', leader, term }];
   // Another member may have been cut off long before the leader was lost.
   const main = spans.filter(({ member }) => member === leader || member === previous);
   const witnesses = (main.length > 0 ? main : spans).toSorted(

@@ -175,6 +175,7 @@ export function clusterStatus(
   );
   // A follower of hashicorp/raft calls nobody, so its failed calls are from an election that is over.
   const callers = current.filter((view) => system === 'etcd' || !led || view === led || leaderless.includes(view));
+  const isToOwnLeader = ({ from, to }: BrokenLink) => system !== 'etcd' && from === led?.member && to === led.leader;
   const isMember = (id: MemberId) => !removed.has(id) || views.length === 1;
   const place = (id: MemberId) => members.findIndex((member) => member.id === id);
   const facts = {
@@ -182,7 +183,7 @@ export function clusterStatus(
       .filter((view) => !view.isStopped || leaderless.includes(view) || !witness)
       .flatMap(({ links }) => links.toSorted((a, b) => place(a.to) - place(b.to)))
       .map((link) => ({ ...link, error: explainedError(link, views) }))
-      .filter(({ from, to }) => isMember(from) && !removed.has(to)),
+      .filter((link) => isMember(link.from) && !removed.has(link.to) && !isToOwnLeader(link)),
     // A refused vote no longer matters to a member that has found a leader.
     refusedVotes: current
       .flatMap(({ refusedVotes }) => refusedVotes)
