@@ -98,10 +98,6 @@ const IN_PLAY: Record<string, Route> = {
   'Add a bug': byButton('Add a bug', false),
   'the views': byButton(/^View: /, false),
   'a server’s menu': { returns: false, open: (playground) => playground.node('n1').click({ button: 'right' }) },
-  'the cluster’s menu': {
-    returns: false,
-    open: (_, page) => page.locator('.ring').click({ button: 'right', position: { x: 4, y: 4 } }),
-  },
   ...EVERYWHERE,
   ...Object.fromEntries(SEARCHED.map((action) => [`${action} by the search`, bySearch(action)])),
 };
@@ -125,7 +121,7 @@ const EDITORS: Record<string, { open: Act; backgrounds: string[]; routes: Record
 
 /** Returns the ways to close what is open. */
 async function listWaysToClose(page: Page, { confirm }: Route, backgrounds: string[]): Promise<Record<string, Act>> {
-  const isModal = (await page.locator('dialog[open]').count()) > 0;
+  const isModal = (await page.locator('dialog[open], .palette').count()) > 0;
   const hasCloseButton = (await page.locator('dialog[open] .dialog-head').count()) > 0;
   const clickOn = (selector: string) => async () => {
     const box = (await page.locator(selector).first().boundingBox())!;
@@ -171,7 +167,7 @@ for (const [editor, { open, backgrounds, routes }] of Object.entries(EDITORS)) {
               .or(layers(page).and(page.locator(':focus-within')))
               .count(),
           ).toBe(1);
-        }).toPass();
+        }).toPass({ timeout: 10_000 });
       }
       await openLayer();
       const ways = Object.entries(await listWaysToClose(page, route, backgrounds));

@@ -40,7 +40,11 @@ function returnCursor(): void {
   if (isLayerOpen()) return returnCursorSoon();
   isCursorAway = false;
   // The user may have selected a message to copy it, or dismissed a menu with a click into a field.
-  if (getSelection()?.toString().trim() || document.activeElement?.matches('main :is(input, select)')) return;
+  if (
+    getSelection()?.toString().trim() ||
+    document.activeElement?.matches(':is(main, [data-editor]) :is(input, select)')
+  )
+    return;
   if (!mayOpenKeyboard() && !isFocusOutside()) findEditorInSight()?.focus();
 }
 
