@@ -75,6 +75,15 @@ test('a remote control goes through the link for the lecture, forward and back',
     await page.keyboard.press('PageDown');
     await expect(body).toContainText('counts copies only');
   });
+
+  await test.step('its end gives no score for questions that nobody answered', async () => {
+    await expect(async () => {
+      await page.keyboard.press('PageDown');
+      await expect(body).toContainText('The end', { timeout: 500 });
+    }).toPass();
+    await expect(body).not.toContainText('Questions:');
+    await expect(body.getByLabel('Not right')).toHaveCount(0);
+  });
 });
 
 test('a presentation skips a chapter’s test, and can go back a lesson', async ({ playground, page }) => {

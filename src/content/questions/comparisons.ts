@@ -98,7 +98,7 @@ export const COMPARISONS: Topic = {
     {
       id: 'byzantine-faults',
       question: later`Does Raft tolerate Byzantine faults?`,
-      wordings: later`what if a node is malicious or lies | a lying node | can a compromised server break the cluster | raft vs PBFT | can raft be used for a blockchain with untrusted nodes | BFT failure model assumptions | what is a byzantine fault | can an attacker forge messages | which kinds of failure does raft assume, crash or fail-stop`,
+      wordings: later`what if a node is malicious or lies | a lying node | a follower is lying to the leader | a candidate lies | can a follower lie about its log | a server gets hacked | a hacker takes over the leader | can a compromised server break the cluster | raft vs PBFT | can raft be used for a blockchain with untrusted nodes | BFT failure model assumptions | what is a byzantine fault | can an attacker forge messages | which kinds of failure does raft assume, crash or fail-stop`,
       answer: later`Raft assumes that servers may stop, but never lie or break its rules. One that does can make the others disagree, so untrusted servers need a protocol such as PBFT, with 3f + 1 servers for f faults.`,
       section: 'paper §2',
       clip: {

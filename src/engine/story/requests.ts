@@ -6,7 +6,7 @@ import { slice } from '../../model/base/list.ts';
 import type { Event, EventOf } from '../../model/event.ts';
 import { type ClientOp, isKvOp, type Op } from '../../model/kv/kv.ts';
 import { isKvRead } from '../../model/kv/opTraits.ts';
-import { type FailedAttempt, isLasting, requestObstacle } from '../../model/kv/requestObstacle.ts';
+import { type FailedAttempt, isLasting, outageOf, requestObstacle } from '../../model/kv/requestObstacle.ts';
 import { holdersOf, isAwaited, isSameRequest } from '../../model/kv/requestTrail.ts';
 import { canReach } from '../../model/network/reach.ts';
 import { formQuorum } from '../../model/raft/group.ts';
@@ -73,7 +73,7 @@ export function afterUndelivered(story: Story, event: EventOf<'MessageLost' | 'M
   const isCut = reason === 'cut' || (reason === 'loss' && !canReach(world, from, to));
   // The labs' network also loses a request whose server crashes while it works on it.
   const isAtServer = isRequest && !event.envelope.received && (reason === 'down' || reason === 'paused');
-  const why = isAtServer ? reason : isCut ? (isRequest ? 'request-cut' : 'answer-cut') : null;
+  const why = isAtServer ? outageOf(world, to, reason) : isCut ? (isRequest ? 'request-cut' : 'answer-cut') : null;
   if (!request || !why) return story;
   const attempt: FailedAttempt = { kind: 'attempt', why, client, server: isRequest ? to : from, isOnly: false };
   return updateRequest(story, request.op, { failure: { attempt, episode: story.step } });

@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONG } from '../../../scripts/suites.ts';
+import { partitionSides } from '../../model/network/sides.ts';
 import { parse } from '../../scenario/parse.ts';
 import { MAX_VISITS } from '../../wire/lines.ts';
 import { byHandLines, scriptText } from '../tests/randomScript.fixture.ts';
@@ -43,6 +44,24 @@ describe('the results of lines', () => {
     expect(wait).toMatchObject({ at: Number(call?.at) + 500, step: Number(crash?.step) - 1 });
     expect(crash?.outcome).toEqual({ kind: 'done', nodes: ['n2'] });
     expect(check?.outcome).toMatchObject({ kind: 'failed', problem: { mismatch: { value: '1' } } });
+  });
+
+  it.each([
+    ['leader', ['n2']],
+    ['rest | leader', ['n2']],
+    ['leader n3 | rest', ['n2', 'n3']],
+  ])('list for `partition %s` only whom its sides pick', (sides, nodes) => {
+    const { visits } = linesOf(HEAD, 'timeout n2', 'await leader', `partition ${sides}`);
+    expect(visits.at(-1)?.outcome).toEqual({ kind: 'done', nodes });
+  });
+
+  it('list the server that a partition has drawn', () => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const lines = [`raft 1; nodes 5; seed ${seed}`, 'await leader', 'pause any follower', 'partition any follower'];
+      const { world } = runTrial(scenarioOf(...lines), { until: null });
+      const alone = partitionSides(world, ['n1', 'n2', 'n3', 'n4', 'n5']).find((side) => side.length === 1);
+      expect(linesOf(...lines).visits.at(-1)?.outcome).toEqual({ kind: 'done', nodes: alone });
+    }
   });
 
   it('tell which notes a command by hand has silenced', () => {

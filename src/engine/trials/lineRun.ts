@@ -1,15 +1,10 @@
 // Watches a trial, and records what each line of its scenario does. The verdict is the trial's own.
 
-import type { StepIndex, Tick } from '../../model/base/ids.ts';
-import type { Event } from '../../model/event.ts';
+import type { NodeId, StepIndex, Tick } from '../../model/base/ids.ts';
+import type { Event, EventOf } from '../../model/event.ts';
 import type { JobData } from '../../model/jobs/mapreduce.ts';
-import {
-  type Director,
-  isInHistory,
-  nextStatement,
-  type ScriptFailure,
-  waitingLine,
-} from '../../model/scenario/director.ts';
+import { hasRest } from '../../model/scenario/commandTargets.ts';
+import { isInHistory, nextStatement, type ScriptFailure, waitingLine } from '../../model/scenario/director.ts';
 import type { PlacedNote } from '../../model/scenario/moment.ts';
 import type { Scenario, ScriptAction, Statement } from '../../model/scenario/scenario.ts';
 import { USER_LINE } from '../../model/scenario/scriptEvent.ts';
@@ -40,6 +35,9 @@ import { watchVacuousChecks } from '../lines/vacuousChecks.ts';
 import { createVisitLog } from '../lines/visitLog.ts';
 import type { RunPosition } from '../timeline/advance.ts';
 import { runningLeader } from '../world/conditions.ts';
+import { drawsAfter } from '../world/draws.ts';
+import { selectorScopeOf } from '../world/measure.ts';
+import { resolveWrittenSides } from '../world/selectors.ts';
 import { type ArrivalAdviser, createArrivalAdviser } from './arrivalAdvice.ts';
 import { createAdviser } from './lineAdvice.ts';
 import { startTrial, trialReply } from './trial.ts';
@@ -75,7 +73,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       const isByHand = done > before.done;
       const handLine = isByHand ? (commandLines[before.done] ?? nextSolveLine(before.world)) : undefined;
       noteBreach(events, world, handLine);
-      if (handLine !== undefined) visit(handLine, world, commandOutcome(events), undefined, events);
+      if (handLine !== undefined) visit(handLine, world, commandOutcome(events, before.world), undefined, events);
       // Only a goal, or an `await` of a violation, can finish in a command's own step.
       const mayHaveRun = !isByHand || events.some(({ type }) => type === 'GoalReached' || type === 'AwaitEnded');
       if (mayHaveRun && world.director !== before.world.director) visitScript(world, events);
@@ -91,7 +89,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       if (failure) advise(failure, action, true);
       const outcome: LineOutcome = failure
         ? { kind: 'failed', problem: failure.problem, ...lagOf(action, failure, world) }
-        : outcomeOf(action, world.director, world, []);
+        : outcomeOf(action, world, world, []);
       log.add({ line, step: world.step, at: tick, outcome });
     },
   });
@@ -179,7 +177,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
       } else if (action.do === 'wait') wait = { statement, at: director.lineAt };
       else if (action.do === 'note' && director.handStep !== null) visit(line, world, { kind: 'silenced' }, statement);
       else if (action.do !== 'always' || !failures.some((failure) => failure.line === line))
-        visit(line, world, outcomeOf(action, earlier, world, events), statement, events);
+        visit(line, world, outcomeOf(action, before.world, world, events), statement, events);
     }
     for (const failure of failures)
       advise(failure, failure.problem.code === 'always' ? undefined : statement?.action, false);
@@ -246,11 +244,11 @@ function puzzleSolutionLines({ script, source = '', userCommands }: Scenario): M
 }
 
 /** Returns the outcome of a statement that has finished without a failure. */
-function outcomeOf(action: ScriptAction, before: Director, world: World, events: readonly Event[]): LineOutcome {
+function outcomeOf(action: ScriptAction, before: World, world: World, events: readonly Event[]): LineOutcome {
   const after = world.director;
   switch (action.do) {
     case 'command':
-      return commandOutcome(events);
+      return commandOutcome(events, before);
     case 'expect':
     case 'await': {
       const leader = action.condition.kind === 'leader' && world.setup.shards === 0 && runningLeader(world, MAIN_GROUP);
@@ -262,7 +260,7 @@ function outcomeOf(action: ScriptAction, before: Director, world: World, events:
       return { kind: 'passed' };
     case 'if':
     case 'choose':
-      return { kind: after.frames.length > before.frames.length ? 'done' : 'skipped' };
+      return { kind: after.frames.length > before.director.frames.length ? 'done' : 'skipped' };
     case 'let': {
       const stored = after.names[action.name] ?? [];
       return typeof stored === 'number' ? { kind: 'done', value: stored } : { kind: 'done', nodes: stored };
@@ -272,9 +270,16 @@ function outcomeOf(action: ScriptAction, before: Director, world: World, events:
   }
 }
 
-function commandOutcome(events: readonly Event[]): LineOutcome {
+/** A partition concerns every process, so only those that its sides pick are listed, without the `rest`. */
+function pickedBy({ command, nodes, at }: EventOf<'CommandPerformed'>, before: World): readonly NodeId[] {
+  if (command.type !== 'partition') return nodes;
+  const sides = resolveWrittenSides(selectorScopeOf(before, drawsAfter(before, at), command), command.sides);
+  return command.sides.flatMap((side, i) => (hasRest(side) ? [] : (sides[i] ?? [])));
+}
+
+function commandOutcome(events: readonly Event[], before: World): LineOutcome {
   for (const event of events) {
-    if (event.type === 'CommandPerformed') return { kind: 'done', nodes: event.nodes };
+    if (event.type === 'CommandPerformed') return { kind: 'done', nodes: pickedBy(event, before) };
     if (event.type === 'CommandIgnored')
       return { kind: 'ignored', refusal: event.refusal, ...(event.line === USER_LINE && { isByHand: true }) };
   }

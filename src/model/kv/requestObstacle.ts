@@ -50,10 +50,18 @@ export type LastingObstacle =
   | { readonly kind: 'moving-shard'; readonly shard: ShardId }
   | { readonly kind: 'only-for'; readonly server: NodeId };
 
+/** Why a server doesn't run. It's `removed` if it was stopped after its removal, which is no crash. */
+type Outage = 'down' | 'paused' | 'removed';
+
+export const outageOf = (world: World, id: NodeId, health: 'down' | 'paused'): Outage => {
+  const server = nodeOf(world, id);
+  return server?.kind === 'server' && server.isStopped ? 'removed' : health;
+};
+
 /** What is wrong with the client's latest attempt. A client that looks for the leader asks another server every few ms. */
 export interface FailedAttempt {
   readonly kind: 'attempt';
-  readonly why: NonNullable<PendingOp['backingOff']> | 'down' | 'paused' | 'request-cut' | 'answer-cut' | 'follower';
+  readonly why: NonNullable<PendingOp['backingOff']> | Outage | 'request-cut' | 'answer-cut' | 'follower';
   readonly client: NodeId;
   /** After `not-leader`, this is already the next server, unless `isOnly`. The client doesn't remember which one refused. */
   readonly server: NodeId;
@@ -161,7 +169,7 @@ function proposerObstacle(world: World, entry: RequestEntry): LastingObstacle | 
   if (servers.length === 0) return { kind: 'deleted' };
   const holders = formQuorum(votingLists(raft.members), servers) ? null : servers.map(({ id }) => id);
   if (health !== 'up' || !leads)
-    return { kind: 'leader-gone', leader, holders, how: health === 'up' ? 'deposed' : health };
+    return { kind: 'leader-gone', leader, holders, how: health === 'up' || proposer.isStopped ? 'deposed' : health };
   const reached = reachedVoters(world, proposer).flatMap(({ id }) => (id === leader ? [] : id));
   const unheard = unheardVoters(world, proposer).map(({ id }) => id);
   return { kind: 'minority', leader, holders, reached, unheard };
@@ -199,7 +207,7 @@ function attemptFailure(world: World, client: NodeId, pending: PendingOp): Faile
   const { server: asked, backingOff, via, attempts } = pending;
   if (backingOff) return backingOff;
   const server = nodeOf(world, asked);
-  if (server && server.health !== 'up') return server.health;
+  if (server && server.health !== 'up') return outageOf(world, asked, server.health);
   if (!canReach(world, client, asked)) return 'request-cut';
   if (!canReach(world, asked, client)) return 'answer-cut';
   const isFollower = server?.kind === 'server' && server.raft.role.kind !== 'leader' && !world.setup.followerReads;

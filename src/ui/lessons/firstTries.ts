@@ -82,7 +82,7 @@ function saveWithOtherRun(attempt: Attempt, scenario: Scenario): void {
   saveAttempt({ ...attempt, tries: [...others, ...attempt.tries] });
 }
 
-const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
+export const tryAt = ({ tries }: Attempt, stop: number): FirstTry | undefined => tries.find((one) => one.stop === stop);
 
 /** Whether the reader chose after other moves than these, which may have made another choice right. */
 const isOfOtherRun = (first: FirstTry, moves: FirstTry['moves']): boolean =>

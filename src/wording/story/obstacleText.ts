@@ -65,6 +65,8 @@ function attemptText({ why, client, server, isOnly }: FailedAttempt): string {
       return t`No group owned its shard when it asked.`;
     case 'down':
       return t`The request went to ${server}, which has crashed.`;
+    case 'removed':
+      return t`The request went to ${server}, which has been removed.`;
     case 'paused':
       return t`The request went to ${server}, which is paused.`;
     case 'request-cut':
@@ -130,6 +132,7 @@ export function waitedText(op: Op, obstacle: Obstacle): string {
 
 function unansweredText(request: string, { why, client, server }: FailedAttempt): string {
   if (why === 'down') return t`“${request}” went to ${server}, which had crashed.`;
+  if (why === 'removed') return t`“${request}” went to ${server}, which had been removed.`;
   if (why === 'paused') return t`“${request}” went to ${server}, which was paused.`;
   if (why === 'request-cut') return t`“${request}” went to ${server}, which ${client} couldn’t reach.`;
   return why === 'answer-cut'

@@ -254,6 +254,12 @@ it('says that the entry of a fallen leader was lost, and not that the request mi
   expect(told('@300 call c1 put x 1\n@305 crash n1', 1500)).toContain('- “put x 1” went to n1, which had crashed.');
 });
 
+it('doesn’t say that a removed server has crashed', () => {
+  const story = told('@200 call c1 put a 1\n@400 remove n1 then stop\n@900 call c1 get a', 2500);
+  expect(story).toContain('- “get a” went to n1, which had been removed.');
+  expect(story.join()).not.toContain('crashed');
+});
+
 it('gives no voter a veto', () => {
   const script = '@200 crash n3, n4\n@300 call c1 put x 1\n@600 crash n1, n2\n@600 restart n3, n4\n@600 timeout n3';
   expect(told(script, 700).at(-1)).toBe(

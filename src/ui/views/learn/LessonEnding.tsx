@@ -7,7 +7,7 @@ import { chapterOfQuiz, LESSONS, MAIN_PATH, PATHS } from '../../../content/lesso
 import { namedQuiz } from '../../../links/namedQuiz.ts';
 import { lessonRevision } from '../../../links/studentLink.ts';
 import { lessonTasks } from '../../../model/scenario/director.ts';
-import { isForStudents } from '../../../scenario/forStudents.ts';
+import { isForLecture, isForStudents } from '../../../scenario/forStudents.ts';
 import { scenarioText } from '../../../translations/scenarioText.ts';
 import { later, t, type Untranslated } from '../../../translations/translate.ts';
 import { sentences } from '../../../wording/text/richText.ts';
@@ -24,6 +24,7 @@ import {
   type OpenLesson,
   type QuestionResult,
   questionResults,
+  tryAt,
 } from '../../lessons/firstTries.ts';
 import type { LessonEndingKind as Kind } from '../../lessons/lessonAttempt.ts';
 import { goBack, goForward, restartLesson } from '../../lessons/lessonControl.ts';
@@ -121,7 +122,10 @@ const handIn = () => openDialog('handIn');
 function useResults(open: OpenLesson): { results: readonly QuestionResult[]; noScore: string | null } {
   const status = usePage(({ triesStatus }) => triesStatus);
   usePage(({ loadedTries }) => loadedTries);
-  const results = questionResults(open);
+  // A lecture passes its questions without an answer, which isn't a wrong one.
+  const isCounted = ({ stop }: QuestionResult) =>
+    !isForLecture(open.scenario) || tryAt(attemptAt(open), stop)?.choice !== undefined;
+  const results = questionResults(open).filter(isCounted);
   if (results.every(({ isRight }) => isRight !== null)) return { results, noScore: null };
   const noScore = status === 'failed' ? t`Some answers couldn’t be checked here.` : t`Checking your answers…`;
   return { results, noScore };

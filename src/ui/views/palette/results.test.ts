@@ -125,6 +125,10 @@ describe('the search', () => {
   it.each([
     ['does raft survive a lying node', 'question byzantine-faults'],
     ['can raft survive a hacked server', 'question byzantine-faults'],
+    ['a follower is lying to the leader', 'question byzantine-faults'],
+    ['can a follower lie about its log', 'question byzantine-faults'],
+    ['what if a server gets hacked', 'question byzantine-faults'],
+    ['the leader got hacked', 'question byzantine-faults'],
     ['does the leader wait for all followers', 'question slow-follower'],
     ['who can vote', 'question when-to-vote'],
     ['does the leader vote for itself', 'question how-elections-work'],

@@ -137,7 +137,7 @@ export default memo(function RequestForm({ clerks }: Props): ReactNode {
         aria-label={t`Request`}
         aria-describedby={messageId}
         aria-invalid={mistake !== ''}
-        placeholder={held || (hasClients ? verbatim`put color red` : t`a value for the log`)}
+        placeholder={isHeld ? t`Sent, but paused` : hasClients ? verbatim`put color red` : t`a value for the log`}
         translate="no"
         autoComplete="off"
         autoCapitalize="off"
