@@ -42,9 +42,22 @@ it('blames no missing group once one has joined', () => {
 });
 
 const LINES = [
-  ...['wait 40', 'wait 400', 'wait 2s', 'await leader', 'await new leader', 'heal', 'restart down'],
-  ...['crash leader', 'crash n1', 'timeout n1', 'partition leader', 'crash old leader', 'if new leader { pause n1 }'],
-  ...['expect new leader', 'expect not new leader', 'expect old leader.term > 0'],
+  'wait 40',
+  'wait 400',
+  'wait 2s',
+  'await leader',
+  'await new leader',
+  'heal',
+  'restart down',
+  'crash leader',
+  'crash n1',
+  'timeout n1',
+  'partition leader',
+  'crash old leader',
+  'if new leader { pause n1 }',
+  'expect new leader',
+  'expect not new leader',
+  'expect old leader.term > 0',
 ];
 
 for (const [part, suite] of propertySuites({ seed: 1, numRuns: 600 }))
