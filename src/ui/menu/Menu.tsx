@@ -2,8 +2,8 @@
 import { MenuGroup, MenuItem, MenuList, Popover, useMenuStore, useStoreState } from '@ariakit/react';
 import { ChevronDown } from 'lucide-react';
 import {
+  type MouseEventHandler,
   type KeyboardEvent as ReactKeyboardEvent,
-  type MouseEvent as ReactMouseEvent,
   type ReactNode,
   useEffect,
   useRef,
@@ -302,11 +302,7 @@ const letterOf = (key: string) => (key.startsWith('Shift+') ? key.slice(6).toUpp
 
 const itemId = ({ id }: Pick<MenuEntry, 'id'>) => `menu-item-${id}`;
 
-function ItemLine(props: {
-  readonly item: MenuEntry;
-  readonly shortcut: string | undefined;
-  readonly onRun: (click: ReactMouseEvent) => void;
-}) {
+function ItemLine(props: Readonly<{ item: MenuEntry; shortcut: string | undefined; onRun: MouseEventHandler }>) {
   const { item, shortcut: key, onRun } = props;
   return (
     <MenuItem
