@@ -101,7 +101,11 @@ it('only the pages on compatibility and upgrading name a release', () => {
     ...PAGES.map((page) => join('docs', page)),
   ];
   const naming = paths.filter((path) => releases.some((release) => textOf(path).includes(release)));
-  expect(naming.map((path) => basename(path)).sort()).toEqual(['compatibility.md', 'upgrading-early.md', 'upgrading.md']);
+  expect(naming.map((path) => basename(path)).sort()).toEqual([
+    'compatibility.md',
+    'upgrading-early.md',
+    'upgrading.md',
+  ]);
 });
 
 // npm takes the first file that matches `{README,README.*}`, in any case and in no fixed order.

@@ -4,7 +4,7 @@ import { byBreadth } from '../../scripts/suites.ts';
 import { layers } from '../support/editorText.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
 
-const inPlay = (tab: string, preset = 'figure-8'): string => `#v=1&p=${preset}&step=60&tab=${tab}`;
+const inPlay = (tab: string, preset = 'figure-8'): string => `#v=1&p=${preset}&tab=${tab}`;
 
 const PLACES = [
   inPlay('scenario'),
@@ -29,7 +29,7 @@ async function expectWithinScreen({ frames }: Playground, page: Page, width: num
   await expect(layers(page)).toHaveCount(0);
 }
 
-for (const language of ['en', 'zh-Hans'])
+for (const language of ['en', 'zh'])
   for (const width of [360, 390])
     test(`no menu is wider than ${width} px in ${language}`, { tag: '@phone-only' }, async ({ playground, page }) => {
       test.slow();
@@ -37,7 +37,7 @@ for (const language of ['en', 'zh-Hans'])
       for (const place of PLACES) {
         await page.goto('about:blank');
         await page.goto(`./?lang=${language}${place}`);
-        await expect(page.locator('html')).toHaveAttribute('lang', language);
+        await expect(page.locator('html')).toHaveAttribute('lang', new RegExp(`^${language}`));
         await page.waitForLoadState('networkidle');
         const openers = await page.locator('[aria-haspopup=menu], [popovertarget]').filter({ visible: true }).all();
         expect(openers.length).toBeGreaterThan(1);
@@ -47,7 +47,7 @@ for (const language of ['en', 'zh-Hans'])
             await expectWithinScreen(playground, page, width);
           });
         if (place !== PLACES[0]) continue;
-        await playground.node('n1').tap();
+        await playground.node('n1').click({ button: 'right' });
         await expectWithinScreen(playground, page, width);
       }
     });

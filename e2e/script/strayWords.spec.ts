@@ -54,7 +54,6 @@ const afterEscape = (key: string): Route => ({
 const EVERYWHERE: Record<string, Route> = {
   'the page’s menu': byButton('Menu', true),
   'the languages': byButton('Language', true),
-  Share: byButton('Share this moment', true),
   'the search’s button': byButton('Ask or search', true),
   'Ctrl+K': { returns: true, open: (_, page) => page.keyboard.press('ControlOrMeta+k') },
   'Ctrl+K after Esc': afterEscape('ControlOrMeta+k'),
@@ -78,6 +77,8 @@ const SEARCHED = [
   'Show help and keyboard shortcuts',
 ];
 
+const SHARE = byButton('Share this moment', true);
+
 const IN_PLAY: Record<string, Route> = {
   'Set up the cluster': { ...byScenarios('Set up the cluster'), confirm: 'Start new run' },
   'Breakpoints by the speeds': { returns: false, open: (playground) => playground.jump('Breakpoints…') },
@@ -93,6 +94,7 @@ const IN_PLAY: Record<string, Route> = {
       await button(page, 'Breakpoints').click();
     },
   },
+  Share: SHARE,
   'the script’s menu': byButton('Open, save and more', true),
   'Add a check': byButton('Add a check', true),
   'Add a bug': byButton('Add a bug', false),
@@ -107,7 +109,7 @@ const EDITORS: Record<string, { open: Act; backgrounds: string[]; routes: Record
   lesson: {
     open: (playground) => playground.menu('Write a lesson'),
     backgrounds: ['.write-preview'],
-    routes: { ...EVERYWHERE, 'Grade homework': byButton('Grade homework', true) },
+    routes: { ...EVERYWHERE, Share: SHARE, 'Grade homework': byButton('Grade homework', true) },
   },
   exercise: {
     async open(playground, page) {

@@ -71,10 +71,10 @@ test('the cursor comes back after a menu, a dialog, and a control that isn’t t
     await button(page, 'Open, save and more').click();
     await expect(textOf(page)).toBeFocused();
     await button(page, 'Open, save and more').click();
-    await page.locator('.stage-frame input').click();
+    await page.getByRole('textbox', { name: 'Request' }).click();
     await expect(layers(page)).toHaveCount(0);
     await playground.frames(3);
-    await expect(page.locator('.stage-frame input')).toBeFocused();
+    await expect(page.getByRole('textbox', { name: 'Request' })).toBeFocused();
     await textOf(page).focus();
   });
 
@@ -164,9 +164,10 @@ for (const browser of ['Chromium', 'a browser that doesn’t focus a clicked but
     await test.step('a hidden editor changes nothing, and one after a reload does', async () => {
       await button(page, 'Make the picture large').click();
       await playground.frames(2);
-      await page.keyboard.press('b');
+      await page.keyboard.press('n');
       await closeWithEscape(page);
       await button(page, 'Show all panels').click();
+      await expectNothingButHint(page);
       await textOf(page).pressSequentially(' ');
       await page.reload();
       await expect(textOf(page)).toBeVisible();
@@ -204,7 +205,7 @@ const WALKS = {
   script: {
     open: (playground: Playground) => playground.show('Script'),
     editor: '.play-script button, .cm-gutters, #tab-scenario',
-    run: '.tool-row button, .view-row button, [aria-label="Playback controls"] button, [data-node]',
+    run: '.tool-row button:not(.scenario-button), .view-row button, [aria-label="Playback controls"] button, [data-node]',
   },
   lesson: {
     open: (playground: Playground) => playground.menu('Write a lesson'),

@@ -8,7 +8,7 @@ import { pendingNavigation } from '../app/history/navigationQueue.ts';
 import { session } from '../app/pageSession.ts';
 import { focusSource } from '../browser/focusSource.ts';
 import { isComposing } from '../browser/isComposing.ts';
-import { releaseFocus } from '../browser/keepFocus.ts';
+import { isUsable, releaseFocus } from '../browser/keepFocus.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
 import { notify } from '../session/notices.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
@@ -74,6 +74,15 @@ function isOnlyForPage(press: KeyboardEvent): boolean {
   );
 }
 
+/**
+ * An editor's text with its controls has `data-editor`, also while its code is loading. No event says that a style has
+ * hidden it, so this runs before each key, and whenever the pointer or the focus may bring up a tooltip or a menu.
+ */
+function noteEditorInSight(): void {
+  const isEditorInSight = [...document.querySelectorAll('[data-editor]')].some(isUsable);
+  if (isEditorInSight !== pageStore.getState().isEditorInSight) pageStore.setState({ isEditorInSight });
+}
+
 /** Shows a hint for a letter that is typed beside an editor's text. */
 function explainStrayLetter(press: KeyboardEvent): void {
   const key = (press.shiftKey ? 'Shift+' : '') + press.key.toLowerCase();
@@ -135,6 +144,7 @@ export default function Keys(): null {
     }
     const runShortcut = createKeybindingsHandler(bindings, { ignore: () => false }); // `isForPage` decides that
     const handle = (press: KeyboardEvent): void => {
+      noteEditorInSight();
       runShortcut(press);
       explainStrayLetter(press);
     };
@@ -149,6 +159,7 @@ export default function Keys(): null {
       for (const press of takeBufferedKeys()) if (!bufferForWidget(press)) handle(press);
       addEventListener('keydown', handleAlone, true);
       addEventListener('keydown', handle);
+      for (const type of ['pointerover', 'focusin']) addEventListener(type, noteEditorInSight);
     };
     const stop = pageStore.subscribe(
       (state) => state.world !== null || state.fault !== null || !selectIsRunVisible(state),
@@ -157,6 +168,7 @@ export default function Keys(): null {
     );
     return () => {
       stop();
+      for (const type of ['pointerover', 'focusin']) removeEventListener(type, noteEditorInSight);
       removeEventListener('keydown', handleAlone, true);
       removeEventListener('keydown', handle);
     };

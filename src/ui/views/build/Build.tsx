@@ -16,7 +16,6 @@ import { linkToStart } from '../../sideRuns/labResults.ts';
 import { openDialog } from '../../store/view.ts';
 import { Button, TextButton } from '../../widgets/Button.tsx';
 import { CopyButton } from '../../widgets/CopyButton.tsx';
-import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 import { ExerciseCluster } from './ExerciseCluster.tsx';
 import { ExerciseOutcome } from './ExerciseOutcome.tsx';
 import { RuleEditor } from './RuleEditor.tsx';
@@ -141,7 +140,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
     [verdict],
   );
   return (
-    <section className="task" aria-label={t`Exercise`} data-editor ref={watchEditor}>
+    <section className="task" aria-label={t`Exercise`} data-editor>
       <h2>{title}</h2>
       <p className="task-text">{t(text)}</p>
       <dl className="task-gets">

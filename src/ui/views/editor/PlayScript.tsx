@@ -33,7 +33,6 @@ import { ExpectButton } from '../../widgets/ExpectButton.tsx';
 import type { CodeEditorHandle, HistoryText } from '../../widgets/editor/CodeEditor.tsx';
 import { breakpointGutter, setBreakpoints, unspokenResults } from '../../widgets/editor/lineResults.ts';
 import { ScriptEditor } from '../../widgets/editor/ScriptEditor.tsx';
-import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 import { ScriptMenu } from './ScriptMenu.tsx';
 import { SeedResults, useSeedTrials } from './SeedResults.tsx';
 import './editor.css';
@@ -120,7 +119,7 @@ export default function PlayScript(): ReactNode {
   const hasDetailsAbove = usePage(selectHasDetailsAbove);
   const cannotStep = check !== null && check.kind !== 'ran';
   return (
-    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-editor ref={watchEditor}>
+    <div className={isPhone || hasDetailsAbove ? 'play-script compact' : 'play-script'} data-editor>
       <OtherDraft />
       <ScriptEditor
         field={field}

@@ -10,7 +10,6 @@ import { selectIsLoaded } from '../../store/selectors.ts';
 import { type PageState, usePage } from '../../store/store.ts';
 import { writeScript } from '../../store/view.ts';
 import { TextButton } from '../../widgets/Button.tsx';
-import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 
 const PlayScript = lazyView(() => import('./PlayScript.tsx'));
 
@@ -25,6 +24,6 @@ export default function ScenarioTab(): ReactNode {
         <TextButton onClick={() => void openDefaultRun('play').then(writeScript)}>{t`New cluster`}</TextButton>
       </p>
     );
-  const loading = <div data-editor ref={watchEditor} />;
+  const loading = <div data-editor />;
   return isLoaded ? <PlayScript fallback={loading} /> : loading;
 }

@@ -15,7 +15,6 @@ import { openDialog } from '../../store/view.ts';
 import { Button } from '../../widgets/Button.tsx';
 import type { CodeEditorHandle } from '../../widgets/editor/CodeEditor.tsx';
 import { ScriptEditor } from '../../widgets/editor/ScriptEditor.tsx';
-import { watchEditor } from '../../widgets/editor/watchEditor.ts';
 import { KeepSolution } from './KeepSolution.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { LessonToolbar } from './LessonToolbar.tsx';
@@ -82,7 +81,7 @@ export default function LessonEditor() {
           <LessonLink kind="students" text={text} isReady={isReady} />
         </div>
       </section>
-      <section className="write-text" aria-label={t`Text of the lesson`} data-editor ref={watchEditor}>
+      <section className="write-text" aria-label={t`Text of the lesson`} data-editor>
         <ScriptEditor
           field={field}
           label={t`Lesson text`}
