@@ -17,7 +17,7 @@ it.each(['en', 'zh-Hans'] as const)(
       ['raft 1', ...essentials.flatMap(({ lines }) => lines)].join('\n'),
       setup?.join('\n'),
       ...[...(script ?? []), ...(commands ?? [])].map(
-        (line) => `raft 1\n${/ (join|leave|move|of 100)\b/.test(line) ? 'shards 10' : 'spares 2  clients 2'}\n${line}`,
+        (line) => `raft 1\n${/ (join|leave|move|of \d+)\b/.test(line) ? 'shards 10' : 'spares 2  clients 2'}\n${line}`,
       ),
       ...[...(options ?? []), ...(bugs ?? [])].map((line) => `raft 1\n${line}`),
       ...(conditions ?? []).map((line) => `raft 1\nshards 10\nawait ${line}`),
