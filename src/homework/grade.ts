@@ -145,9 +145,11 @@ async function prepare(assignment: Assignment, files: readonly HandInFile[], eng
 /** Returns why the student's page may have judged an answer otherwise than the replay, or null. */
 function findDoubt(mark: Mark, answer: HandInAnswer, lesson: Scenario, handIn: HandIn): string | null {
   const { isRight, moves, engine = handIn.engine } = answer;
-  if (isRight === (mark.result === 'right')) return null;
-  if (isRight) return t`The student’s page judged this right, but the replay judges it wrong.`;
-  if (isRight === false) return t`The student’s page judged this wrong, but the replay judges it right.`;
+  const isRightNow = mark.result === 'right';
+  if (isRight && !isRightNow) return t`The student’s page judged this right, but the replay judges it wrong.`;
+  if (isRight === false && isRightNow) return t`The student’s page judged this wrong, but the replay judges it right.`;
+  // An answer that was chosen in an earlier release may have got its verdict in a later one's run.
+  if (isRight !== undefined && answer.engine === undefined) return null;
   if (engine > ENGINE_VERSION) return t`The answer is from a newer version of Raft Playground.`;
   // builtInRuns.test.ts shows that the built-in lessons have kept their runs, but not for moves that fail today.
   const isExempt = mark.remark === undefined && isBuiltIn(handIn.lesson);

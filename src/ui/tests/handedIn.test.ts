@@ -6,6 +6,7 @@ import { startGradingEngine } from '../../cli/grade/localEngine.ts';
 import { ownAssignment } from '../../homework/assignment.ts';
 import { gradeFiles } from '../../homework/grade.ts';
 import { type HandIn, handInText, readHandIn } from '../../homework/handIn.ts';
+import { lessonRevision } from '../../links/studentLink.ts';
 import { attemptAt, countDone, questionResults, watchFirstTries } from '../lessons/firstTries.ts';
 import { read, testSession } from '../session/page.fixture.ts';
 import { showArea } from '../store/view.ts';
@@ -89,3 +90,17 @@ for (const [part, suite] of propertySuites({ seed: 1, numRuns: 90 }))
       expect(verdicts).toEqual(new Set([true, false]));
     },
   );
+
+it('flags an answer that was chosen in an earlier release’s run, although a later one has judged it', async () => {
+  const lesson = ['raft 1', 'wait 2s', question('new leader'), 'stop The end.', ''].join('\n');
+  const revision = lessonRevision(read(lesson));
+  const grade = (older: { engine?: number }) =>
+    gradeOne(lesson, {
+      name: 'A',
+      lesson: { id: null, title: '', revision, seed: 1 },
+      answers: [{ stop: 1, choice: 2, moves: [], isRight: true, ...older }],
+      code: {},
+    });
+  expect(await grade({})).toMatchObject({ score: 1, mayDiffer: false });
+  expect(await grade({ engine: 11 })).toMatchObject({ score: 1, mayDiffer: true });
+});
