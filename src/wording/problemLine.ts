@@ -7,20 +7,12 @@ import type { FailedCheck, ScriptProblem } from '../model/problems/scriptProblem
 import type { RuleFault } from '../model/raft/userRule.ts';
 import { inEnglish } from '../translations/translate.ts';
 import { missingInputText } from './jobs/missingInput.ts';
-import { commandRefusalText } from './problems/commandRefusal.ts';
+import { commandRefusalClause } from './problems/commandRefusal.ts';
 import { conditionMismatchText } from './problems/mismatch.ts';
 import { ruleFaultText } from './problems/ruleFault.ts';
 import { failureCauseText } from './problems/scriptProblem.ts';
+import { clause } from './text/clause.ts';
 import { formatterByCode } from './text/textsByCode.ts';
-
-/** First words that become lower case in a clause. Any other first word is a name and keeps its case. */
-const LOWERCASE_FIRST_WORDS = /^(A|Both|Clients|Code|Entry|Group|Its?|No|One|Only|Shard|The|There|They|This)\b/;
-
-const clause = (sentence: string): string =>
-  sentence.slice(0, -1).replace(LOWERCASE_FIRST_WORDS, (word) => word.toLowerCase());
-
-/** Says why a command is unavailable, as a clause for the page. Unlike the other texts in this file, it is translated. */
-export const commandRefusalClause = (refusal: CommandRefusal): string => clause(commandRefusalText(refusal));
 
 export const commandRefusalLine = (refusal: CommandRefusal): string => inEnglish(() => commandRefusalClause(refusal));
 

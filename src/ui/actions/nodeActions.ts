@@ -8,7 +8,7 @@ import { memberKindOf, whyNotCampaign, whyNotLead } from '../../model/raft/membe
 import { snapshotEnd } from '../../model/raft/raft.ts';
 import { type ClerkNode, linkRule, type Node, type ServerNode, type World } from '../../model/world.ts';
 import { later, t, type Untranslated } from '../../translations/translate.ts';
-import { commandRefusalClause } from '../../wording/problemLine.ts';
+import { commandRefusalClause } from '../../wording/problems/commandRefusal.ts';
 import { msRangeText } from '../../wording/text/amounts.ts';
 import { type ActionOffer, type MenuSection, selectorForId, type TargetAction } from './action.ts';
 import { MEMBERSHIP_ACTIONS } from './memberActions.ts';

@@ -1,6 +1,6 @@
 // Shows notices (short messages in a corner of the page), and defines the notices of a session.
 import { later, t } from '../../translations/translate.ts';
-import { scriptEndedEarlyText } from '../../wording/problems/scriptProblem.ts';
+import { scriptEndedEarlyText } from '../../wording/problems/scriptEnd.ts';
 import { sentences } from '../../wording/text/richText.ts';
 import type { FatalError, Notice, PageState, PageStore } from '../store/store.ts';
 import { selectExpectationsMet, selectTestPassed } from './passed.ts';

@@ -11,7 +11,7 @@ import { applyDelta } from '../../wire/delta.ts';
 import type { EngineRequest } from '../../wire/protocol.ts';
 import type { RunSegment, SegmentRequest } from '../../wire/segment.ts';
 import type { WhyRequest, WhySubject } from '../../wire/why.ts';
-import { commandRefusalClause } from '../../wording/problemLine.ts';
+import { commandRefusalClause } from '../../wording/problems/commandRefusal.ts';
 import { conditionMismatchText } from '../../wording/problems/mismatch.ts';
 import type { PageStore } from '../store/store.ts';
 import type { RemoteReply } from '../workers/remote.ts';

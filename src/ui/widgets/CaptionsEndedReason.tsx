@@ -2,7 +2,7 @@
 import { PRESETS } from '../../content/presets/presets.ts';
 import type { ScriptFailure } from '../../model/scenario/director.ts';
 import { t } from '../../translations/translate.ts';
-import { captionsEndedText } from '../../wording/problems/scriptProblem.ts';
+import { captionsEndedText } from '../../wording/problems/scriptEnd.ts';
 import { loadPreset } from '../app/loadPreset.ts';
 import { selectPreset, selectScenario } from '../store/selectors.ts';
 import { usePage } from '../store/store.ts';

@@ -1,6 +1,7 @@
 // Messages that say why a command was refused.
 import type { CommandRefusal } from '../../model/problems/commandRefusal.ts';
 import { t } from '../../translations/translate.ts';
+import { clause } from '../text/clause.ts';
 import { sentences } from '../text/richText.ts';
 import { formatterByCode } from '../text/textsByCode.ts';
 
@@ -89,3 +90,6 @@ export const commandRefusalText = formatterByCode<CommandRefusal>({
   'last-voter': ({ node }) => t`${node} can’t remove the last voter.`,
   'too-many-witnesses': ({ node }) => t`${node} needs more voters than witnesses, as witnesses never lead.`,
 });
+
+/** Says why a command is unavailable, as a clause for the page. */
+export const commandRefusalClause = (refusal: CommandRefusal): string => clause(commandRefusalText(refusal));

@@ -18,8 +18,8 @@ import { subjectOf as namesOf } from '../story/subject.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { keyOrValueText, opText, truncate } from '../text/op.ts';
 import { andList, joinWithCommas, messageDirectionText, plural } from '../text/richText.ts';
+import { OPTION_NAMES, optionName } from './optionNames.ts';
 import { grammaticalNumber, linkEndText, pickedSelectionText, selectionText, selectorText } from './selectorText.ts';
-import { optionName, SETUP_OPTION_TEXTS } from './setupOptions.ts';
 
 /** The instruction has no full stop. Transcripts (line.ts) print it too, so its wording must stay stable. */
 export const commandText = (command: Command): string => wordsOf(command)[0];
@@ -294,7 +294,7 @@ export function priorityOrderText(ids: readonly string[]): string {
 /** Formats the new value of an option with its unit: `8 batches`. */
 export function newOptionValueText({ option, value }: Extract<Command, { type: 'change' }>): string {
   if (option === 'election') return msRangeText(value);
-  const { unit } = SETUP_OPTION_TEXTS[option];
+  const { unit } = OPTION_NAMES[option];
   return unit ? `${value} ${t(unit)}` : `${value}`;
 }
 

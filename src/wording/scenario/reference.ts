@@ -9,6 +9,7 @@ import type { STATEMENT_KEYWORDS } from '../../scenario/statements.ts';
 import { perLanguage, t, verbatim } from '../../translations/translate.ts';
 import { BUG_TEXTS } from '../bugs/bugTexts.ts';
 import { sentences } from '../text/richText.ts';
+import { OPTION_NAMES } from './optionNames.ts';
 import { SETUP_OPTION_TEXTS } from './setupOptions.ts';
 
 /** These keywords need no example, because the examples of other keywords include them. */
@@ -205,7 +206,8 @@ const OPTION_VALUES: Readonly<Record<SetupField, string>> = {
 };
 
 function optionExample(field: SetupField): Example {
-  const { label, name, hint } = SETUP_OPTION_TEXTS[field];
+  const { label, hint } = SETUP_OPTION_TEXTS[field];
+  const { name } = OPTION_NAMES[field];
   const value = OPTION_VALUES[field];
   // The label of a switch says what it does when it's on.
   const line = `${SETUP_OPTIONS[field].keyword} ${value}  # ${t(value === 'on' ? label : name)}`;

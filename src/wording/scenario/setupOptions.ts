@@ -1,6 +1,6 @@
-// Texts for the setup options, used by the settings dialog, the editor and sentences about changes.
+// Texts for the setup options, used by the settings dialog, the search and the editor.
 import type { SETUP_OPTIONS, SetupField } from '../../model/scenario/setup.ts';
-import { later, t, type Untranslated } from '../../translations/translate.ts';
+import { later, type Untranslated } from '../../translations/translate.ts';
 
 /** The headings of the settings dialog, in display order. */
 export const SETUP_SECTIONS = [
@@ -17,9 +17,6 @@ export interface SetupOptionText {
   readonly section: (typeof SETUP_SECTIONS)[number];
   /** The label in the settings dialog. The label of an on/off option is a whole sentence. */
   readonly label: Untranslated;
-  /** The option's name inside a sentence, as in "To change the …, start a new run". */
-  readonly name: Untranslated;
-  readonly unit?: Untranslated;
   readonly hint?: Untranslated;
   /** The texts of the option's choices, in display order. */
   readonly choices?: Readonly<Record<string, ChoiceText>>;
@@ -42,43 +39,36 @@ export const SETUP_OPTION_TEXTS: {
   servers: {
     section: later`Cluster`,
     label: later`Servers [as setting]`,
-    name: later`number of servers`,
     hint: later`Odd numbers are best. Five survive two crashes.`,
   },
   spares: {
     section: later`Cluster`,
     label: later`Spare servers`,
-    name: later`number of spare servers`,
     hint: later`They can be added to the cluster later.`,
   },
   hiddenSpares: {
     section: later`Cluster`,
     label: later`Hidden spares`,
-    name: later`number of hidden spares`,
     hint: later`Clients and random faults ignore this many of the spare servers until they’re added.`,
   },
   shards: {
     section: later`Sharded store`,
     label: later`Shards [as setting]`,
-    name: later`number of shards`,
     hint: later`0 for a single cluster without shards.`,
   },
   groups: {
     section: later`Sharded store`,
     label: later`Groups [as setting]`,
-    name: later`number of groups`,
     hint: later`At most 50 servers in total. A group owns no shards until it joins.`,
   },
   controllers: {
     section: later`Sharded store`,
     label: later`Controllers [as setting]`,
-    name: later`number of controllers`,
     hint: later`Servers of the shard controller.`,
   },
   handover: {
     section: later`Sharded store`,
     label: later`Shards moved by`,
-    name: later`hand-over [as setting]`,
     choices: {
       groups: { label: later`the groups`, hint: later`Like the MIT labs until 2024.` },
       clerk: { label: later`the client that changes the configuration`, hint: later`Like the MIT labs since 2025.` },
@@ -87,19 +77,16 @@ export const SETUP_OPTION_TEXTS: {
   clerks: {
     section: later`Cluster`,
     label: later`Clients [as setting]`,
-    name: later`number of clients`,
     hint: later`They send requests to the servers.`,
   },
   seed: {
     section: later`Cluster`,
     label: later`Seed`,
-    name: later`seed`,
     hint: later`The same seed gives the same run.`,
   },
   profile: {
     section: later`Cluster`,
     label: later`Raft variant`,
-    name: later`profile [as setting]`,
     choices: {
       paper: {
         label: later`the paper`,
@@ -112,49 +99,36 @@ export const SETUP_OPTION_TEXTS: {
   latency: {
     section: later`Network`,
     label: later`Delay`,
-    name: later`delay`,
-    unit: later`ms`,
     hint: later`One way, chosen at random for each message.`,
   },
   loss: {
     section: later`Network`,
     label: later`Loss [as setting]`,
-    name: later`loss [as setting]`,
-    unit: later`%`,
     hint: later`Messages that never arrive.`,
   },
   duplicate: {
     section: later`Network`,
     label: later`Duplicates [as setting]`,
-    name: later`duplicates [as setting]`,
-    unit: later`%`,
     hint: later`Messages that arrive twice.`,
   },
   bandwidth: {
     section: later`Network`,
     label: later`Bandwidth`,
-    name: later`bandwidth`,
-    unit: later`bytes/ms`,
     hint: later`Large messages take longer. 0 if size doesn’t matter.`,
   },
   election: {
     section: later`Timing`,
     label: later`Election timeout`,
-    name: later`election timeout`,
-    unit: later`ms`,
     hint: later`How long a follower waits for the leader (§5.2).`,
   },
   heartbeat: {
     section: later`Timing`,
     label: later`Heartbeat [as setting]`,
-    name: later`heartbeat [as setting]`,
-    unit: later`ms`,
     hint: later`How often the leader sends one.`,
   },
   network: {
     section: later`Network`,
     label: later`Kind [as setting]`,
-    name: later`kind of network`,
     choices: {
       plain: { label: later`plain [as network]`, hint: later`Uses the delay and loss above.` },
       labrpc: { label: later`MIT labs`, hint: later`It has its own delay and loss.` },
@@ -169,110 +143,79 @@ export const SETUP_OPTION_TEXTS: {
   disk: {
     section: later`Disk and log`,
     label: later`Disk write [as setting]`,
-    name: later`disk write [as setting]`,
-    unit: later`ms`,
     hint: later`0 if data is on disk at once.`,
   },
   apply: {
     section: later`Disk and log`,
     label: later`Applying an entry`,
-    name: later`time to apply an entry`,
-    unit: later`ms`,
     hint: later`0 if a committed entry is applied at once.`,
   },
   snapshot: {
     section: later`Disk and log`,
     label: later`Snapshot at`,
-    name: later`snapshot threshold`,
-    unit: later`bytes`,
     hint: later`A server takes one when its log gets close to this size. 0 for never.`,
   },
   snapshotEvery: {
     section: later`Disk and log`,
     label: later`Snapshot every`,
-    name: later`snapshot interval`,
-    unit: later`entries [as unit]`,
     hint: later`Applied entries between snapshots. 0 for size only.`,
   },
   snapshotKeep: {
     section: later`Disk and log`,
     label: later`Kept after snapshot`,
-    name: later`log behind snapshot`,
-    unit: later`entries [as unit]`,
     hint: later`They stay, for followers that are a little behind.`,
   },
   batch: {
     section: later`Disk and log`,
     label: later`Batch [as setting]`,
-    name: later`batch [as setting]`,
-    unit: later`entries [as unit]`,
     hint: later`The maximum number of entries in one AppendEntries.`,
   },
   window: {
     section: later`Network`,
     label: later`Window [as setting]`,
-    name: later`window [as setting]`,
-    unit: later`batches [as unit]`,
     hint: later`How many a leader sends without waiting for answers.`,
   },
   chunk: {
     section: later`Network`,
     label: later`Snapshot parts`,
-    name: later`size of snapshot parts`,
-    unit: later`bytes`,
     hint: later`The maximum number of bytes of a snapshot in one message. 0 for all.`,
   },
   retry: {
     section: later`Timing`,
     label: later`Client timeout`,
-    name: later`client timeout`,
-    unit: later`ms`,
     hint: later`Then it tries the next server.`,
   },
   noop: {
     section: later`Disk and log`,
     label: later`A new leader first appends an empty entry`,
-    name: later`no-op`,
   },
   conflictHints: {
     section: later`Disk and log`,
     label: later`A follower’s refusal says how far the leader should go back`,
-    name: later`conflict hints`,
   },
   prevote: {
     section: later`Elections`,
     label: later`Before an election, a server asks whether it could win (PreVote)`,
-    name: later`PreVote`,
   },
   checkQuorum: {
     section: later`Elections`,
     label: later`A leader without a majority steps down, and servers that hear a leader ignore candidates (CheckQuorum)`,
-    name: later`CheckQuorum`,
   },
   readIndex: {
     section: later`Reads`,
     label: later`Reads skip the log: a majority confirms that the leader still leads, and it answers (ReadIndex)`,
-    name: later`ReadIndex`,
   },
   leaseReads: {
     section: later`Reads`,
     label: later`A leader answers reads at once while no other server can be elected (lease)`,
-    name: later`lease reads`,
   },
   followerReads: {
     section: later`Reads`,
     label: later`Every server answers reads, after asking the leader how new the answer must be`,
-    name: later`follower reads`,
   },
   priorities: {
     section: later`Elections`,
     label: later`A leader hands over to a server with a higher priority, if that one is up to date (priorities)`,
-    name: later`priorities`,
     hint: later`The highest first, such as n3, n1. The others follow by their numbers.`,
   },
 };
-
-/** Returns the option's translated name for use inside a sentence. */
-export function optionName(field: SetupField): string {
-  return t(SETUP_OPTION_TEXTS[field].name);
-}

@@ -15,8 +15,8 @@ import {
   priorityOrderText,
   targetMessageText,
 } from '../scenario/commandText.ts';
+import { optionName } from '../scenario/optionNames.ts';
 import { linkEndText, selectionText, selectorText } from '../scenario/selectorText.ts';
-import { optionName } from '../scenario/setupOptions.ts';
 import { msRangeText } from '../text/amounts.ts';
 import { messageTypeName } from '../text/message.ts';
 import { opTextInQuotes, truncatedOpText } from '../text/op.ts';

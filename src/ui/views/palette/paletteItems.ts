@@ -4,6 +4,7 @@ import { groupIds } from '../../../model/scenario/processes.ts';
 import { SETUP_FIELDS } from '../../../model/scenario/setup.ts';
 import { LANGUAGES, languageName } from '../../../translations/languages.ts';
 import { currentLanguage, inEnglish, t } from '../../../translations/translate.ts';
+import { OPTION_NAMES } from '../../../wording/scenario/optionNames.ts';
 import { SETUP_OPTION_TEXTS, type SetupOptionText } from '../../../wording/scenario/setupOptions.ts';
 import { type Action, runAction } from '../../actions/action.ts';
 import { ACTION_GROUP_TITLES, offeredActions, shortcutOf } from '../../actions/registry.ts';
@@ -106,7 +107,8 @@ function languageResults(state: PageState): ActionResult[] {
 
 function settingResults(): Result[] {
   return SETUP_FIELDS.map((setting) => {
-    const { label, name, hint }: SetupOptionText = SETUP_OPTION_TEXTS[setting];
+    const { label, hint }: SetupOptionText = SETUP_OPTION_TEXTS[setting];
+    const { name } = OPTION_NAMES[setting];
     const entry: Entry = {
       kind: 'setting',
       id: `setting-${setting}`,

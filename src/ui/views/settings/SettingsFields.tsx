@@ -3,6 +3,7 @@ import { createContext, useContext, useId, useState } from 'react';
 import { SETUP_OPTIONS, type SetupField } from '../../../model/scenario/setup.ts';
 import type { SetupOption } from '../../../model/scenario/setupOption.ts';
 import { t } from '../../../translations/translate.ts';
+import { OPTION_NAMES } from '../../../wording/scenario/optionNames.ts';
 import { SETUP_OPTION_TEXTS, SETUP_SECTIONS, type SetupOptionText } from '../../../wording/scenario/setupOptions.ts';
 import { SeedButton } from '../../widgets/SeedButton.tsx';
 import type { SettingsDraft, SettingsErrors } from './draft.ts';
@@ -155,7 +156,8 @@ function ChoiceField({ field, value }: { readonly field: SetupField; readonly va
 /** A field for one number, or two fields for a range. */
 function NumberField({ field, values }: { readonly field: SetupField; readonly values: readonly string[] }) {
   const { draft, errors, set } = useSettingsForm();
-  const { label, unit, hint: ownHint }: SetupOptionText = SETUP_OPTION_TEXTS[field];
+  const { label, hint: ownHint }: SetupOptionText = SETUP_OPTION_TEXTS[field];
+  const { unit } = OPTION_NAMES[field];
   const id = useId();
   const error = errors[field];
   const hint =

@@ -8,7 +8,7 @@ import { BUG_IDS, SETUP_FIELDS, SETUP_OPTIONS, type Setup, type SetupField } fro
 import type { SetupOption } from '../../../model/scenario/setupOption.ts';
 import { reparse } from '../../../scenario/sourceText.ts';
 import { syntaxErrorText } from '../../../wording/scenario/errors.ts';
-import { optionName } from '../../../wording/scenario/setupOptions.ts';
+import { optionName } from '../../../wording/scenario/optionNames.ts';
 import { bugTarget } from './draft.ts';
 
 /** Returns the display names of the changed options that need a new run. */
