@@ -36,9 +36,12 @@ it.each([
   expect(message).not.toContain('You can write');
 });
 
-it.each(['frobnicate leader', 'expect purple'])('keeps the list of keywords after “%s”', (typed) => {
-  expect(adviceFor(typed)?.message).toMatch(/^[^\n]*You can write: [^\n]*$/);
-});
+it.each(['frobnicate leader', 'expect purple', 'crash', 'crash purple'])(
+  'keeps the list of keywords after “%s”',
+  (typed) => {
+    expect(adviceFor(typed)?.message).toMatch(/^[^\n]*You can write: [^\n]*$/);
+  },
+);
 
 it('shows at most three examples for any words, the same in each language, and none by a number or an id', async () => {
   const chinese = await loadFullTranslation('zh-Hans');

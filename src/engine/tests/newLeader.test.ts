@@ -21,7 +21,7 @@ it.each([
 ])('%s has %i failures', (lines, count) => expect(failuresOf(lines)).toHaveLength(count));
 
 it.each([
-  ['await leader / crash n1 / await new leader', /compares with the first one, n2 of term 1\. .*“crash leader”/],
+  ['await leader / crash n1 / await new leader', /“crash leader” .* compares with the first one, n2 of term 1\./],
   ['await leader / crash leader / wait 1s / expect not new leader', /Line 3 has hit .* with n2 of term 1\./],
   ['await leader / wait 1s / expect not new leader / by hand / @400 crash leader', /A command by hand .* n2 of term 1/],
   ['expect new leader', /No leader was elected before/],

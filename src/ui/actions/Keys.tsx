@@ -88,7 +88,7 @@ function explainStrayLetter(press: KeyboardEvent): void {
   const key = (press.shiftKey ? 'Shift+' : '') + press.key.toLowerCase();
   const isStray = pageStore.getState().isEditorInSight && isTextLetter(key) && !press.ctrlKey && !press.metaKey;
   if (!isStray || !isForPage(press)) return;
-  const detail = t`To act on the run, use the tools or ${shortcutText('$mod+k')}.`;
+  const detail = t`To act, use the buttons or ${shortcutText('$mod+k')}.`;
   notify(pageStore, { tone: 'info', title: t`Click the text to type`, detail, action: null });
 }
 

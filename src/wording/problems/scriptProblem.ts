@@ -25,7 +25,7 @@ function comparisonText(old: OldLeader | null): string {
   if (old === null) return t`No leader was elected before, so any leader counts as new. Put “await leader” above.`;
   const { id, term, hitLine: line } = old;
   if (line === null)
-    return t`No line has hit the leader, so “new leader” compares with the first one, ${id} of term ${term}. To hit it, write “crash leader”.`;
+    return t`No line such as “crash leader” has hit the leader, so “new leader” compares with the first one, ${id} of term ${term}.`;
   if (line > 0) return t`Line ${line} has hit the leader, so “new leader” compares with ${id} of term ${term}.`;
   return line === NEMESIS_LINE
     ? t`A random fault has hit the leader, so “new leader” compares with ${id} of term ${term}.`

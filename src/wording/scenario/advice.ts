@@ -78,6 +78,8 @@ function messageOf(
 
 function examplesText(error: ScenarioError, line: string, findExamples?: FindExamples): string | null {
   if (!mayNeedExamples(error) || ('meant' in error && error.meant?.length)) return null;
+  // If only the accepted words fit, as in an unfinished `crash`, the list of what may follow says more.
+  if (syntaxErrorHint(error) && findExamples?.(line.slice(error.column - 1)).length === 0) return null;
   const examples = findExamples?.(line) ?? [];
   return examples.length === 0 ? null : [t`Similar examples:`, ...examples].join('\n  ');
 }

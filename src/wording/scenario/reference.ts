@@ -73,7 +73,7 @@ const commandExamples = (): { readonly [W in CommandType]: string } => ({
   mend: t`mend leader <> n2  # unblocks that link`,
   link: t`link n1 <> n2 loss 10%  # loses a share of the messages`,
   partition: t`partition n1, n2 | rest  # splits the network`,
-  heal: t`heal  # ends all cuts`,
+  heal: t`heal  # ends or undoes all cuts and partitions`,
   disconnect: 'disconnect leader',
   connect: t`connect disconnected  # they rejoin the network`,
   network: 'network unreliable',
@@ -100,7 +100,7 @@ const commandLines = (): string[] => [
 
 /** Each can follow `await`. Those about shards or a job need such a setup. */
 export const conditionExamples = (): string[] => [
-  'leader',
+  t`leader  # one has won an election, and is alive`,
   verbatim`leader != n3`,
   t`new leader  # of a later term, whichever server it is`,
   verbatim`no leader`,

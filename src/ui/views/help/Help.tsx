@@ -73,6 +73,9 @@ export default function Help() {
               />
               <span>{t`Use single-key shortcuts, such as K and ?`}</span>
             </label>
+            {pageStore.getState().isEditorInSight && (
+              <p>{t`More letters are shortcuts while no editor is in sight.`}</p>
+            )}
           </section>
           {[...keysIn(pageStore.getState())].map(([group, rows]) => (
             <section key={group} className="help-keyboard">
