@@ -42,7 +42,7 @@ test('a thread that dies is replaced, and nothing is lost', async ({ playground 
   expect((await playground.shared()).fingerprint).toBe(fingerprint);
 
   await playground.node('n1').focus();
-  await page.keyboard.press('u');
+  await page.keyboard.press('ControlOrMeta+z');
   await playground.hasByHand('crash n3');
   await page.keyboard.press('ArrowRight');
   await expect.poll(playground.step).toBeGreaterThan(ELECTED.step + 1);
@@ -63,7 +63,7 @@ test('what is pressed while the run is taken up again is done to all of it', asy
 
   await playground.node('n1').focus();
   await kill(playground);
-  await page.keyboard.press('u');
+  await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('ArrowRight');
   await expect(notices(playground)).toContainText('The engine was restarted');
   await playground.hasByHand('timeout n2');

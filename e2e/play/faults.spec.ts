@@ -15,17 +15,24 @@ interface Fault {
 }
 
 /** Does each fault at the same moment, sees its lines and its effect, and takes it back until nothing is left of it. */
-async function doAndUndo(playground: Playground, faults: Readonly<Record<string, Fault>>): Promise<void> {
+async function doAndUndo(
+  playground: Playground,
+  faults: Readonly<Record<string, Fault>>,
+  isByLetters = false,
+): Promise<void> {
   const { page } = playground;
   await playground.open(`${ELECTED.link}&tab=scenario`);
   const before = await playground.drawn();
   for (const [name, { lines, n2, does }] of Object.entries(faults)) {
     await test.step(name, async () => {
+      // Letters aren't shortcuts beside the script.
+      if (isByLetters) await page.getByRole('tab', { name: 'Story' }).dispatchEvent('click');
       await does(playground);
+      if (isByLetters) await page.getByRole('tab', { name: 'Script' }).dispatchEvent('click');
       await playground.hasByHand(...lines);
       if (n2) await expect(playground.node('n2')).toHaveAccessibleName(n2);
       for (let left = lines.length - 1; left >= 0; left--) {
-        await page.keyboard.press('u');
+        await page.keyboard.press('ControlOrMeta+z');
         await playground.hasByHand(...lines.slice(0, left));
       }
       await playground.atStep(ELECTED.step);
@@ -198,7 +205,7 @@ const typed = (...lines: readonly string[]): Fault => ({
 });
 
 test('each fault by keyboard', async ({ playground }) => {
-  await doAndUndo(playground, {
+  const faults: Record<string, Fault> = {
     'kill and restart': {
       does: async (on) => {
         await keysOnN2('x')(on);
@@ -231,7 +238,8 @@ test('each fault by keyboard', async ({ playground }) => {
     'cut one direction': typed('cut n2 > n3'),
     'partition by lists': typed('partition n1, n2 | n3, n4, n5, c1'),
     duplication: typed('link n2 <> n3 duplicate 12.5%'),
-  });
+  };
+  await doAndUndo(playground, faults, true);
 });
 
 test('a server’s inspector and menu follow its state', async ({ playground, page }) => {

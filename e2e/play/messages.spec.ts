@@ -32,7 +32,12 @@ const DEEDS: Readonly<Record<string, Deed>> = {
   drop: { byMouse: 'Drop', byKeyboard: key('Delete'), line: `drop ${MESSAGE}`, seen: isGone },
   duplicate: {
     byMouse: 'Duplicate',
-    byKeyboard: key('d'),
+    async byKeyboard(playground) {
+      // Letters aren't shortcuts beside the script.
+      await playground.page.getByRole('tab', { name: 'Story' }).dispatchEvent('click');
+      await key('d')(playground);
+      await playground.page.getByRole('tab', { name: 'Script' }).dispatchEvent('click');
+    },
     line: `duplicate ${MESSAGE}`,
     seen: (playground) => expect(playground.messages(`${MESSAGE}*1`)).toHaveCount(1),
   },
@@ -70,7 +75,7 @@ test('drops, duplicates, delays and delivers one message, by keyboard and by mou
         else await byKeyboard(playground);
         await playground.hasByHand(line);
         await seen(playground, arrives);
-        await page.keyboard.press('u');
+        await page.keyboard.press('ControlOrMeta+z');
         await playground.hasByHand();
         await expect.poll(playground.drawn).toEqual(before);
       });

@@ -81,8 +81,8 @@ test('the settings refuse what makes no sense, and apply the rest to the run', a
     await expect(dialog).toBeHidden();
     await playground.hasByHand('link all <> all loss 12.5%', /^@[0-9.]+ bug on [a-z-]+ on n2$/);
     await expect(page.getByText(/^Bug on n2: /)).toBeVisible();
-    await page.keyboard.press('u');
-    await page.keyboard.press('u');
+    await page.keyboard.press('ControlOrMeta+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await playground.hasByHand();
     await expect(page.getByText(/^Bug( on|:)/)).toHaveCount(0);
   });

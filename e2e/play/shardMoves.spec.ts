@@ -108,7 +108,7 @@ test('the menu of a group lets it join, crash and restart', async ({ playground,
     await page.keyboard.type('j');
     await page.keyboard.press('Enter');
     await playground.hasByHand('call c3 join 102');
-    await page.keyboard.press('u');
+    await page.keyboard.press('ControlOrMeta+z');
     await playground.hasByHand();
     await playground.atStep(UNDER_LOAD.step);
   });

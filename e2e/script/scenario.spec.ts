@@ -106,7 +106,7 @@ test('the editor marks an error at its place, completes words, and lets the keyb
   await page.keyboard.type('kil');
   await expect(playground.view('Script').getByRole('option')).toHaveCount(0);
   await page.keyboard.type('l');
-  await expect(page.getByText('crash leader', { exact: true })).toBeVisible();
+  await expect(page.locator('.cm-completionInfo')).toContainText('crash leader');
   expect(await axeViolations(playground, '[data-side-view]')).toEqual([]);
   await page.getByRole('option', { name: 'crash' }).click();
   await page.keyboard.type(' lea');
@@ -156,7 +156,7 @@ test('a laptop shows 15 lines beside the cluster and the logs, ready for typing'
   await expect(page.getByRole('menuitem', { name: 'New script' })).toBeFocused();
   await expect(page.getByRole('menuitem', { name: 'Open a file…' })).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Open, save and more' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'Scenario text' })).toBeFocused();
   for (const part of [lines.first(), lines.nth(14), playground.node('n1'), playground.view('Logs')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await choose('New script');
@@ -217,7 +217,7 @@ test('a file is opened, and a hopeless one is refused in words', async ({ playgr
   await open(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0xff, 0xfe]), 'picture.png');
   await expect(page.getByText('picture.png, line 1: This line has zero bytes')).toBeVisible();
   await open('raft 9');
-  await expect(notes).toContainText(/format 9, which is newer/i);
+  await expect(notes).toContainText('can’t read format 9');
   await open('raft 1\n# a comment\n'.padEnd(30_000_000, '# and on and on\n'));
   await expect(page.getByText(/at most 100,?000/)).toBeVisible();
   await expect(lines).toHaveText(['raft 9']);

@@ -76,7 +76,7 @@ test('the card keeps its height at a breakpoint', async ({ playground, page }) =
   await playground.open('#v=1&e=9&p=split-brain&at=73.1286&open=script,step');
   const { height } = (await cardOf(page).boundingBox())!;
   await playground.node('n1').focus();
-  await page.keyboard.press('n');
+  await playground.command('Breakpoints…');
   await page.getByRole('dialog').getByRole('textbox').fill('n1 steps down');
   await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.locator('.notice')).toContainText('n1 steps down');

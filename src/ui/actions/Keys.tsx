@@ -89,7 +89,7 @@ function explainStrayLetter(press: KeyboardEvent): void {
   const isStray = pageStore.getState().isEditorInSight && isTextLetter(key) && !press.ctrlKey && !press.metaKey;
   if (!isStray || !isForPage(press)) return;
   const detail = t`To act, use the buttons or ${shortcutText('$mod+k')}.`;
-  notify(pageStore, { tone: 'info', title: t`Click the text to type`, detail, action: null });
+  notify(pageStore, { tone: 'info', title: t`Click the text to type`, detail, action: null, outlastsEdits: true });
 }
 
 /** The chain of actions that wait for the engine; null if no action is waiting. */
