@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from './fillSheet.ts';
-import type { Grades } from './grade.ts';
+import { type Grades, hasFlaggedScore } from './grade.ts';
 import { type GradeSheet, type GradeSheetColumn, pointsIn, readGradeSheet } from './gradeSheet.ts';
 
 const sheetOf = (text: string) => readGradeSheet(Buffer.from(text)) as GradeSheet;
@@ -239,4 +239,16 @@ it.each([
     `ID,Název,Známka,Nejvyšší,Lze změnit\nÚčastník11,Jan,${cell},3,${word}\nÚčastník12,Eva,${cell},3,${word}`;
   const { text, summary } = fill(sheet(''), { Jan_11_assignsubmission_file_a: 2, Eva_12_assignsubmission_file_a: 2 });
   expect([text, summary.split('Moodle skips locked rows').length - 1]).toEqual([sheet(grade), warnings]);
+});
+
+it('knows a word for no lock beside the unknown state of a marking workflow', () => {
+  const sheet = 'ID,Název,Známka,Nejvyšší,Stav,Lze změnit\nÚčastník11,Jan,,3,Zveřejněno,Ja';
+  const { text, summary } = fill(sheet, { Jan_11_assignsubmission_file_a: 2 });
+  expect([text.includes('Jan,2,'), summary.includes('locked rows')]).toEqual([true, false]);
+});
+
+it('finds one flagged score among others', () => {
+  const has = (...flags: boolean[]) =>
+    hasFlaggedScore({ students: flags.map((mayDiffer) => ({ mayDiffer })) } as unknown as Grades);
+  expect([has(), has(false), has(false, true)]).toEqual([false, false, true]);
 });

@@ -15,6 +15,7 @@ it.each([
   ['wait 2s / expect new leader / expect new leader', 2],
   ['wait 2s / expect not new leader', 0],
   ['await new leader', 0],
+  ['wait 1s / crash n5 / timeout n3 / await leader = n3 / expect count of old leader = 1', 0],
   ['nodes 3  loss 40% / wait 10s / await leader / expect not new leader', 1],
   ['shards 4  groups 2  nodes 3 / wait 2s / expect not new leader', 0],
   ['nodes 1  election 900..999 / wait 100 / expect not new leader / by hand / @50 timeout n1', 0],

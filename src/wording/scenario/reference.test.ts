@@ -5,7 +5,7 @@ import { CONDITION_WORDS } from '../../scenario/conditions.ts';
 import { parse } from '../../scenario/parse.ts';
 import { loadFullTranslation } from '../../translations/loadFullTranslation.ts';
 import { withTranslation } from '../../translations/translate.ts';
-import { essentialReference, listExamples, scenarioReference } from './reference.ts';
+import { essentialReference, keywordExamples, listExamples, scenarioReference } from './reference.ts';
 
 it.each(['en', 'zh-Hans'] as const)(
   'every line of the reference can be written as it stands, in %s',
@@ -36,4 +36,8 @@ it('has an example for each option, bug, condition and field', () => {
     ...[...SERVER_FIELDS, ...SERVER_LIST_FIELDS, ...PROGRESS_FIELDS].map((field) => `.${field} `),
   ];
   expect(wanted.filter((words) => !lines.some((line) => line.includes(words)))).toEqual([]);
+});
+
+it('explains a word that begins no line by a line that has it', () => {
+  expect(keywordExamples('rest')).toEqual([expect.stringMatching(/^partition n1, n2 \| rest/)]);
 });
