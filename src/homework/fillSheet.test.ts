@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from './fillSheet.ts';
 import { type Grades, hasFlaggedScore } from './grade.ts';
-import { type GradeSheet, type GradeSheetColumn, pointsIn, readGradeSheet } from './gradeSheet.ts';
+import { type GradeSheet, type GradeSheetColumn, MAX_SHEET_BYTES, pointsIn, readGradeSheet } from './gradeSheet.ts';
 
 const sheetOf = (text: string) => readGradeSheet(Buffer.from(text)) as GradeSheet;
 
@@ -251,4 +251,19 @@ it('finds one flagged score among others', () => {
   const has = (...flags: boolean[]) =>
     hasFlaggedScore({ students: flags.map((mayDiffer) => ({ mayDiffer })) } as unknown as Grades);
   expect([has(), has(false), has(false, true)]).toEqual([false, false, true]);
+});
+
+it('warns of locks although only one row has an unknown word', () => {
+  const sheet = 'ID,Název,Známka,Nejvyšší,Lze změnit\nÚčastník11,Jan,,3,Ja\nÚčastník12,Eva,,3,Ne';
+  expect(fill(sheet, { Eva_12_assignsubmission_file_a: 2 }).summary).toContain('Moodle skips locked rows');
+});
+
+it('enters a grade whose folder spells the name otherwise, if the typed name is the row’s', () => {
+  const sheet = (grade: string) => `Identifier,Full name,Grade,Maximum grade\nParticipant 11,Jo Doe,${grade},3`;
+  expect(fill(sheet(''), { Joanna_11_assignsubmission_file_a: 2 }).text).toBe(sheet('2'));
+});
+
+it('reads a sheet of exactly the largest size, and no larger one', () => {
+  const read = (bytes: number) => typeof sheetOf('Student,ID,Votes (1),Notes\nJo,11,,'.padEnd(bytes, 'x'));
+  expect([read(MAX_SHEET_BYTES), read(MAX_SHEET_BYTES + 1)]).toEqual(['object', 'string']);
 });
