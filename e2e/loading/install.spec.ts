@@ -88,7 +88,7 @@ function checkTools(): void {
     expect(help).toMatchObject(said(0, new RegExp(`^raft-playground ${tool} `)));
     expect(help.stdout).not.toContain('npm run');
     expect(readFileSync(join(ROOT, 'docs/reference/commands.md'), 'utf8')).toMatch(
-      new RegExp(`^## ${tool}$|\\[\`${tool}\`\\]`, 'm'),
+      new RegExp(`^(## ${tool}$|\\| \\[\`${tool}\`\\])`, 'm'),
     );
   }
   for (const words of [['--version'], ['merge', '--version']]) expect(run(...words).stdout).toBe(`${version}\n`);
