@@ -16,6 +16,11 @@ export async function startWithPuppeteer(name: 'chrome' | 'firefox', executableP
   let frame = page.mainFrame();
   return {
     async open(url) {
+      // The old page stops updating its URL. If it does that as a navigation starts, Firefox reports the navigation as failed,
+      // and puppeteer then misses the end of every later one.
+      await page.evaluate(() => {
+        history.pushState = history.replaceState = () => {};
+      });
       await page.goto('about:blank');
       await page.goto(url);
       frame = page.mainFrame();
