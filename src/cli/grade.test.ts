@@ -93,7 +93,8 @@ it('keeps a different grade in the sheet, unless --replace is given', async () =
 
 it.each([
   ['class/lesson.raft canvas.zip', 0, /add --sheet FILE/],
-  ['class/lesson.raft canvas.zip --sheet book.csv', 2, /--column:\n {2}Logs \(7\)\n {2}Votes/],
+  ['class/lesson.raft canvas.zip --sheet book.csv', 2, /^book\.csv: Name .* --column:\n {2}Logs \(7\)\n {2}Votes/],
+  ['class/lesson.raft class --sheet book.csv --column (7)', 2, /“\(7\)” isn’t the title of .*\n {2}Logs \(7\)/],
   ['class/lesson.raft class --sheet book.csv --column logs --out b.csv', 2, /Import b\.csv.*Not entered/s],
   ['class/lesson.raft class --sheet broken.json', 2, /^broken.json: This isn’t Canvas’s gradebook/],
   ['class/lesson.raft class --sheet wide.csv --column votes', 2, /column “Votes \(8\)” is “5.000E\+01”/],

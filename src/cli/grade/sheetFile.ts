@@ -34,7 +34,9 @@ export function openSheet(
   if (sheet.columns.length === 0) throw new UsageError(`${printable(name)}: ${scaleText()}`);
   const column = options.column === null ? obviousColumn(sheet, lessonTitle) : columnNamed(sheet, options.column);
   const titles = sheet.columns.map(({ title }) => `\n  ${title}`).join('');
-  if (!column) throw new UsageError(printableLines(`${name}: Name one of these columns with --column:${titles}`));
+  const cause = options.column === null ? '' : `“${printable(options.column)}” isn’t the title of exactly one column. `;
+  if (!column)
+    throw new UsageError(printableLines(`${name}: ${cause}Name one of these columns with --column:${titles}`));
   const problem = maximumProblem(column);
   if (problem) throw new UsageError(printable(`${name}: ${problem}`));
   const [, out] = sheetPaths(name, options.out);
