@@ -26,6 +26,14 @@ it.each([
   ['await leader / crash leader / wait 1s / expect not new leader', /Line 3 has hit .* with n2 of term 1\./],
   ['await leader / wait 1s / expect not new leader / by hand / @400 crash leader', /A command by hand .* n2 of term 1/],
   ['expect new leader', /No leader was elected before/],
+  ['nodes 3 / crash n1, n2 / await new leader', /There is no leader\. .* any leader counts as new\.$/],
+  ['await leader / expect leader = new leader', /There is no such server now\. .* the first one, n2 of term 1/],
+  ['await leader / crash leader / expect leader = new leader', /There is no leader\. Line 3 has hit/],
+  ['shards 4  groups 2  nodes 3 / await leader / expect new leader of 101', /There is no such server now\./],
+  [
+    'shards 4  groups 2  nodes 3 / await leader / crash leader of 100 / expect new leader of 101',
+    /isn’t true\. There is no such server now\./,
+  ],
   [
     'shards 4  groups 2  nodes 3 / timeout n1, n4 / await leader / crash n1 / expect new leader of 101',
     /the first one, n4 of term 1/,
@@ -72,6 +80,20 @@ for (const [part, suite] of propertySuites({ seed: 1, numRuns: 600 }))
           ({ line }) => line,
         );
       expect(verdicts('note Look.')).toEqual(verdicts('#'));
+    });
+    await fc.assert(property, part);
+  });
+
+for (const [part, suite] of propertySuites({ seed: 1, numRuns: 300 }))
+  it('says that there is no leader only if there is none', suite, async () => {
+    const script = fc.array(fc.constantFrom(...LINES.filter((line) => !/^(await|expect)/.test(line))), {
+      maxLength: 5,
+    });
+    const servers = fc.constantFrom('new leader', 'old leader', 'down', 'followers', 'n1');
+    const property = fc.property(fc.nat(99), script, servers, (seed, lines, named) => {
+      const failures = (check: string) => failuresOf([`nodes 3  seed ${seed}`, ...lines, check, 'end'].join(' / '));
+      const texts = failures(`expect leader = ${named}`).map(scriptProblemText);
+      expect(texts.join().includes('There is no leader.')).toBe(failures('expect leader').length > 0);
     });
     await fc.assert(property, part);
   });

@@ -173,6 +173,8 @@ export function runningLeader(world: World, gid: GroupId): ServerNode | null {
 /** Checks that one of these servers leads its group. If `ids` is null, checks that every group has a leader. */
 function judgeLeaders(world: World, ids: readonly NodeId[] | null): ConditionResult {
   const asked = groupsOf(world, ids);
+  // Without this check, `leader = new leader` would say that there is no leader while the old one leads.
+  if (asked.length === 0 && groupIds(world.processes).some((gid) => runningLeader(world, gid))) return NO_SERVER;
   const leaders = asked.map((gid) => ({ gid, leader: runningLeader(world, gid) }));
   const isGood = ({ leader }: { leader: ServerNode | null }) =>
     leader !== null && (ids === null || ids.includes(leader.id));

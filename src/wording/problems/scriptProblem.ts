@@ -22,7 +22,7 @@ const setupMistakeText = formatterByCode<SetupMistake>({
 });
 
 function comparisonText(old: OldLeader | null): string {
-  if (old === null) return t`No leader was elected before, so any leader counts as new. Put “await leader” above.`;
+  if (old === null) return t`No leader was elected before, so any leader counts as new.`;
   const { id, term, hitLine: line } = old;
   if (line === null)
     return t`No line such as “crash leader” has hit the leader, so “new leader” compares with the first one, ${id} of term ${term}.`;
