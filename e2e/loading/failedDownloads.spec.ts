@@ -4,7 +4,7 @@ import { byBreadth } from '../../scripts/suites.ts';
 import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
 import { decodeLink } from '../../src/links/link.ts';
 import { expectStop } from '../support/firstLesson.ts';
-import { expect, playgroundOn, test } from '../support/fixtures.ts';
+import { expect, playgroundOn, prepareRoutes, test } from '../support/fixtures.ts';
 import { homeworkAt, storedStop, storedTries } from '../support/storedWork.ts';
 
 const PHONE = { tag: '@phone-only' };
@@ -179,6 +179,7 @@ const FAILURES: Record<string, Parameters<Page['route']>[1]> = {
 };
 
 test('pictures are saved again after their fonts have failed', async ({ page }) => {
+  await prepareRoutes(page);
   await playgroundOn(page).open();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await page.locator('.share-text > summary').first().click();
@@ -195,6 +196,7 @@ test('pictures are saved again after their fonts have failed', async ({ page }) 
 
 for (const [name, fail] of Object.entries(FAILURES))
   test(`the example says that it can’t be loaded after ${name}, and opens at the next try`, async ({ page }) => {
+    await prepareRoutes(page);
     await playgroundOn(page).openArea('debug');
     await page.route('**/*.gz', fail, { times: 1 });
     await page.getByRole('button', { name: 'Open an example' }).click();

@@ -1,6 +1,6 @@
 // The engine's thread dies, falls silent or dies for good: the run is replayed to where it stood, by itself, or said to be over.
 import { ELECTED } from '../support/engine.ts';
-import { expect, type Playground, playgroundOn, test } from '../support/fixtures.ts';
+import { expect, type Playground, playgroundOn, prepareRoutes, test } from '../support/fixtures.ts';
 
 /** The engine's thread is the page's first. The search starts a second one for the picture of an answer. */
 function threadOf({ page }: Playground) {
@@ -97,6 +97,7 @@ test('a thread that falls silent is replaced, and what was pressed meanwhile is 
 
 test('a part of the page that is gone, after an update, is missed in words', async ({ page }) => {
   const playground = playgroundOn(page);
+  await prepareRoutes(page);
   await playground.open(ELECTED.link);
   await page.route('**/assets/*enu*.js', (route) => route.abort());
   await playground.node('n1').click({ button: 'right' });
@@ -106,6 +107,7 @@ test('a part of the page that is gone, after an update, is missed in words', asy
 
 test('a dialog that fails says so in sight, and leaves the keyboard to the page', async ({ page }) => {
   const playground = playgroundOn(page);
+  await prepareRoutes(page);
   await playground.open(ELECTED.link);
   const notice = (title: string) => notices(playground).getByText(title);
 
@@ -131,6 +133,7 @@ test('a dialog that fails says so in sight, and leaves the keyboard to the page'
 
 test('a thread that always dies is given up, with the ways on', async ({ playground }) => {
   const { page } = playground;
+  await prepareRoutes(page);
   await playground.open(ELECTED.link);
   // From now on no thread comes up: the file that it is made of is not there.
   await page.route('**/thread*.js', (route) => route.abort());

@@ -301,6 +301,14 @@ export function playgroundOn(page: Page): Playground {
 export const offeredLink = async (page: Page): Promise<string> =>
   (await page.locator('.copy-link button').getAttribute('value')) ?? '';
 
+/**
+ * Call this before opening a page that gets a route later. The first `page.route` returns before an open page knows of
+ * it, so the request of a key or a click can slip past. This route matches nothing, but starts the interception.
+ */
+export async function prepareRoutes(page: Page): Promise<void> {
+  await page.route('**/no-such-file', (route) => route.continue());
+}
+
 /** Delays the response for a file until the returned function is called. */
 export async function delayRequest(page: Page, file: string): Promise<() => void> {
   let bring = () => {};

@@ -146,10 +146,10 @@ async function openDeck(page: Page, baseURL: string | undefined, link: string): 
   const [, snippet = ''] =
     /## In reveal\.js.*?```html\n(.*?)```/s.exec(readFileSync('docs/teach/embed.md', 'utf8')) ?? [];
   const home = new URL('./', baseURL).href;
-  await page.goto('./embed.html');
   await page.route('**/reveal/*', (route) =>
     route.fulfill({ path: `node_modules/reveal.js/dist/${route.request().url().split('/').at(-1)}` }),
   );
+  await page.goto('./embed.html');
   await page.setContent(`<!doctype html><link rel="stylesheet" href="reveal/reveal.css">
     <div class="reveal"><div class="slides"><section>Before</section>
     <section><iframe src="${home}?embed${link}" width="800" height="580"></iframe></section>
