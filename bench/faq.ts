@@ -3,6 +3,7 @@ import { QUESTIONS } from '../src/content/questions/questions.ts';
 import { allEntries } from '../src/faq/entries.ts';
 import { createIndex } from '../src/faq/entryIndex.ts';
 import { loadFaq } from '../src/faq/faq.ts';
+import { loadQuestionWordings, withQuestionWordings } from '../src/faq/questionWordings.ts';
 import { t } from '../src/translations/translate.ts';
 import { type Benchmark, percentile95, timed } from './row.ts';
 
@@ -11,7 +12,10 @@ export const index: Benchmark = {
   budget: 905,
   unit: 'ms',
   isAlone: true,
-  run: () => timed(() => void createIndex([allEntries()])),
+  async run() {
+    const wordings = await loadQuestionWordings('en');
+    return timed(() => void createIndex([withQuestionWordings(allEntries(), wordings)]));
+  },
 };
 
 export const answer: Benchmark = {

@@ -25,12 +25,11 @@ import { labEntry } from './labEntry.ts';
 import { TOOLS } from './tools.ts';
 
 const questionEntries = (): Entry[] =>
-  QUESTIONS.map(({ id, question, wordings, answer }) => ({
+  QUESTIONS.map(({ id, question, answer }) => ({
     kind: 'question',
     id,
     title: t(question),
     answer: t(answer),
-    wordings: t(wordings),
     target: { question: id },
   }));
 

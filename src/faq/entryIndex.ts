@@ -2,7 +2,7 @@
 import MiniSearch from 'minisearch';
 import SearchableMap from 'minisearch/SearchableMap';
 import { type Entry, entryKey } from './entry.ts';
-import { definedTerms, hasChinese, isCamelCase, RAFT_NAME_TERMS, termsOfWords, wordsOf } from './terms.ts';
+import { asksWhy, definedTerms, hasChinese, isCamelCase, RAFT_NAME_TERMS, termsOfWords, wordsOf } from './terms.ts';
 import { SYNONYMS } from './vocabulary.ts';
 
 /** An entry with the terms of all its languages. */
@@ -12,8 +12,12 @@ export interface IndexedEntry {
   readonly titles: readonly string[];
   /** The terms of each title and wording. */
   readonly names: readonly (readonly string[])[];
+  /** Those of `names` that ask why. */
+  readonly whyNames: readonly (readonly string[])[];
   /** What its titles and wordings ask to have defined, as `definedTerms` writes it. */
   readonly defines: readonly string[];
+  /** The error messages that its titles and wordings have in “quotes”, as `plainText` writes them. */
+  readonly messages: readonly string[];
   readonly answer: readonly string[];
   readonly details: readonly string[];
 }
@@ -50,11 +54,14 @@ function indexedEntry(versions: readonly Entry[], words: Set<string>): IndexedEn
   // The title of a stop or caption is that of its scenario, which is an entry itself.
   const named = entry.kind === 'stop' || entry.kind === 'caption' ? [] : versions;
   const names = named.flatMap(({ title, wordings }) => [title, ...(wordings?.split('|') ?? [])]);
+  const nameTerms = names.map((name) => termsOf(name));
   return {
     entry,
     titles: named.map(({ title }) => plainText(title)),
-    names: names.map((name) => termsOf(name)),
+    names: nameTerms,
+    whyNames: nameTerms.filter((_, i) => asksWhy(names[i] as string)),
     defines: names.flatMap((name) => definedTerms(name) || []),
+    messages: (names.join('|').match(/“[ -~]+”/g) ?? []).map(plainText),
     answer: versions.flatMap(({ answer }) => termsOf(answer)),
     details: versions.flatMap(({ details }) => termsOf(details)),
   };

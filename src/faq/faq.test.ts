@@ -5,12 +5,14 @@ import { QUESTIONS } from '../content/questions/questions.ts';
 import { decodeLink, scenarioOfLink } from '../links/link.ts';
 import { BUG_IDS } from '../model/scenario/setup.ts';
 import { ENGLISH } from '../translations/catalogue.ts';
+import { LANGUAGES } from '../translations/languages.ts';
 import { loadTranslation } from '../translations/load.ts';
 import { setTranslation } from '../translations/translate.ts';
 import { BUG_TEXTS } from '../wording/bugs/bugTexts.ts';
 import { allEntries, entryOfRelatedItem } from './entries.ts';
 import { entryKey } from './entry.ts';
 import { languageOfQuestion, loadFaq } from './faq.ts';
+import { loadQuestionWordings } from './questionWordings.ts';
 import { targetLink } from './targetLink.ts';
 
 const ask = async (typed: string) => (await loadFaq(languageOfQuestion(typed))).ask(typed);
@@ -100,9 +102,41 @@ it.each([
   ['raft 节点叛变了怎么办', false],
   ['how on earth is a leader elected', true],
   ['what if the poor leader crashes after a commit', true],
-])('is sure of “%s” only if its unknown word is an aside: %s', async (typed, isAside) => {
+])('has a good match for “%s” only if its unknown word is an aside: %s', async (typed, isAside) => {
+  const { entries, hasGoodMatch } = await ask(typed);
+  expect([entries.length > 0, hasGoodMatch]).toEqual([true, isAside]);
+});
+
+it.each(LANGUAGES)('has wordings in %s for every question, and for nothing else', async (language) => {
+  const wordings = (await loadQuestionWordings(language))[language];
+  expect(Object.keys(wordings ?? {})).toEqual(QUESTIONS.map(({ id }) => id));
+});
+
+it.each([
+  ['who picks the leader', 'how-elections-work'],
+  ['谁来选 Leader', 'how-elections-work'],
+  ['how big can the log get', 'what-is-a-snapshot'],
+  ['can I lose data', 'when-committed'],
+  ['lying disk', 'without-fsync'],
+  ['my disk lies about fsync', 'without-fsync'],
+  ['磁盘撒谎怎么办', 'without-fsync'],
+  ['节点被黑了会怎样', 'byzantine-faults'],
+  ['the leader is evil', 'byzantine-faults'],
+  ['[WARN]  agent.server.raft: failed to contact quorum of nodes, stepping down', 'failed-to-contact-quorum'],
+  ['etcdmain: member 8e9e05c52164694d has already been bootstrapped', 'cluster-id-mismatch'],
+  ['--- FAIL: TestBackup2B (31.2s) config.go:475: one(8230) failed to reach agreement', 'test-backup-fails'],
+])('is sure that “%s” is answered by %s', async (typed, id) => {
   const { entries, isSure } = await ask(typed);
-  expect([entries.length > 0, isSure]).toEqual([true, isAside]);
+  expect([entries[0]?.id, isSure]).toEqual([id, true]);
+});
+
+it.each([
+  ['why cant the old leader just keep going after being cut off', 'leader-in-minority'],
+  ['why do we need a majority', 'why-majorities'],
+])('lists “%s” as close to %s', async (typed, id) => {
+  const { entries, isSure } = await ask(typed);
+  expect(entries.slice(0, 2).map((entry) => entry.id)).toContain(id);
+  expect(isSure).toBe(false);
 });
 
 it('has a title for every item that an answer leads to', () => {

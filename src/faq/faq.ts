@@ -7,6 +7,7 @@ import { ACTION_WORDINGS } from './actionWordings.ts';
 import { allEntries } from './entries.ts';
 import { type Entry, entryKey } from './entry.ts';
 import { createIndex, type EntryIndex } from './entryIndex.ts';
+import { loadQuestionWordings, withQuestionWordings } from './questionWordings.ts';
 import { type Answers, bestAnswers } from './ranking.ts';
 import { SETTING_WORDINGS } from './settingWordings.ts';
 import { hasChinese } from './terms.ts';
@@ -30,18 +31,19 @@ function withWordings(entry: Entry): Entry {
 
 /** Loads the search for questions in a language. Only the first call for each language takes time. */
 export async function loadFaq(language: Language): Promise<Faq> {
-  await loadQuestionTexts();
+  const [wordings] = await Promise.all([loadQuestionWordings(language), loadQuestionTexts()]);
   // Every index has the English texts too, because askers mix in words such as `leader`.
   const translations = [...new Set([ENGLISH, await loadTranslation(language)])];
   const inEachLanguage = <T>(make: () => T): T[] => translations.map((one) => withTranslation(one, make));
-  const index = indexes.get(language) ?? createIndex(inEachLanguage(allEntries));
+  const index =
+    indexes.get(language) ?? createIndex(inEachLanguage(() => withQuestionWordings(allEntries(), wordings)));
   indexes.set(language, index);
   return {
     ask(typed, extra = NO_ENTRIES) {
       index.setExtra(extra, (entry) => inEachLanguage(() => withWordings(entry)));
       const shown = new Map([...allEntries(), ...extra].map((entry) => [entryKey(entry), entry]));
-      const { entries, isSure } = bestAnswers(index, typed);
-      return { entries: entries.flatMap((entry) => shown.get(entryKey(entry)) ?? []), isSure };
+      const answers = bestAnswers(index, typed);
+      return { ...answers, entries: answers.entries.flatMap((entry) => shown.get(entryKey(entry)) ?? []) };
     },
   };
 }

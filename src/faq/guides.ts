@@ -14,7 +14,7 @@ export const GUIDES: readonly Guide[] = [
     id: 'server-menu',
     title: later`Crash, pause or disconnect one server`,
     about: later`In Play, right-click or long-press a server to open its menu.`,
-    wordings: later`kill a follower | stop a specific server | restart a server | isolate a follower | simulate a GC pause | take down or knock out a follower | power off or unplug one server`,
+    wordings: later`kill a follower | stop a specific server | restart a server | isolate a follower | simulate a GC pause | take down or knock out a follower | power off or unplug one server | unplug a server`,
     tool: 'play',
   },
   {
@@ -35,7 +35,7 @@ export const GUIDES: readonly Guide[] = [
     id: 'message-menu',
     title: later`Drop, delay or duplicate one message`,
     about: later`In Play, pause the run, and right-click or long-press a message on its way.`,
-    wordings: later`drop a specific message | hold back a message | reorder messages by hand | intercept a heartbeat | drop one vote request or reply | drop or delay one AppendEntries`,
+    wordings: later`drop a specific message | hold back a message | reorder messages by hand | intercept a heartbeat | drop one vote request or reply | drop or delay one AppendEntries | reorder messages`,
     tool: 'play',
   },
   {

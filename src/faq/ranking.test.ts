@@ -38,8 +38,8 @@ const ENTRIES = [
 ];
 const index = createIndex([ENTRIES]);
 const idsOf = (entries: readonly Entry[]) => entries.map(({ id }) => id).join(' ');
-const summaryOf = ({ entries, isSure }: Answers): string =>
-  `${isSure || entries.length === 0 ? '' : 'closest: '}${idsOf(entries)}`;
+const summaryOf = ({ entries, hasGoodMatch }: Answers): string =>
+  `${hasGoodMatch || entries.length === 0 ? '' : 'weak: '}${idsOf(entries)}`;
 
 it.each([
   ['a question before a preset, and no caption that is far weaker', 'snapshots', 'snapshot preset'],
@@ -64,19 +64,44 @@ it.each([
   ['no finished word by its start', 'snap ', ''],
   ['English by a Chinese synonym', '脑裂', 'brain'],
   ['a pasted message', 'config.go:475: foo(8230) bar baz qux failed to reach agreement', 'agreement'],
-  ['a short title among other words', 'foo bar baz qux apply error', 'closest: apply'],
+  ['a short title among other words', 'foo bar baz qux apply error', 'weak: apply'],
   ['half of a question that is surely ours', 'raft split brain glue', 'brain restore'],
-  ['half of a question whose main word is unknown', 'raft split brain foo', 'closest: brain'],
-  ['half of another question', 'split brain foo', 'closest: brain'],
-  ['little of another question', 'snapshot foo bar', 'closest: snapshot preset'],
-  ['what is surely ours, despite unknown words', 'raft snapshot foo bar baz qux', 'closest: snapshot preset'],
-  ['everyday words that are scattered over an entry', 'restored glue', 'closest: restore'],
+  ['half of a question whose main word is unknown', 'raft split brain foo', 'weak: brain'],
+  ['half of another question', 'split brain foo', 'weak: brain'],
+  ['little of another question', 'snapshot foo bar', 'weak: snapshot preset'],
+  ['what is surely ours, despite unknown words', 'raft snapshot foo bar baz qux', 'weak: snapshot preset'],
+  ['everyday words that are scattered over an entry', 'restored glue', 'weak: restore'],
   ['two typos in a long word', 'compaktiun?', 'snapshot'],
   ['nothing for another system', 'Kafka failed to reach agreement', ''],
   ['nothing for filler', 'what is it', ''],
   ['nothing for nothing', '', ''],
   ['nothing past the limit', `${' '.repeat(400)}snapshot log`, ''],
 ])('finds %s', (_, typed, ids) => expect(summaryOf(bestAnswers(index, typed))).toBe(ids));
+
+describe('a question is a sure answer', () => {
+  const rows = createIndex([
+    [
+      ...ENTRIES,
+      entry('question', 'full', 'When does a volume fill up?', 'Amber birch cedar daisy elm.', {
+        wordings: 'why is storage scarce | “no space left on device”',
+      }),
+    ],
+  ]);
+
+  it.each([
+    ['volume fills up', true],
+    ['storage is scarce', true],
+    ['why is storage scarce', true],
+    ['why does a volume fill up', false],
+    ['birch cedar daisy elm', true],
+    ['write /var/wal/0.tmp: No space left on device', true],
+    ['foo bar baz: on a device, no space is left', false],
+    ['storage scarce volume fill up', false],
+  ])('to “%s”: %s', (typed, isSure) => {
+    const { entries, ...labels } = bestAnswers(rows, typed);
+    expect([entries[0]?.id, labels]).toEqual(['full', { hasGoodMatch: true, isSure }]);
+  });
+});
 
 it('puts the entry that defines a word first', () => {
   const rows = [

@@ -5,7 +5,7 @@ import { keysOfFigure } from './paperFigures.ts';
 import { entriesOfProject } from './projects.ts';
 import { type Query, readQuery, totalWeight, unknownTerms } from './query.ts';
 import { type Subject, subjectOf } from './subject.ts';
-import { hasChinese, isOtherSubject, termsOfWords } from './terms.ts';
+import { asksWhy, hasChinese, isOtherSubject, termsOfWords } from './terms.ts';
 
 const MAX_ANSWERS = 8;
 
@@ -23,7 +23,7 @@ const MIN_SHARE_FOR_FUNCTION = 0.35;
 /** An answer has at least this share of the weight of the question's known words. */
 const MIN_COVERAGE = 0.25;
 
-/** The search is sure if one text of its first result has this share of the question. Signs of Raft lower it. */
+/** The first result is a good match if one of its texts has this share of the question. Signs of Raft lower it. */
 const MIN_SHARE_IN_ONE_TEXT: Readonly<Record<Subject, number>> = {
   raft: 0.5,
   possible: 0.65,
@@ -35,6 +35,9 @@ const MIN_SHARE_OF_MAIN_WORDS = 0.25;
 
 /** From this `likeness` on, two questions are the same. */
 const SAME_QUESTION = 0.9;
+
+/** A question is a sure answer if its title or a wording has this `likeness`. The same terms in any order reach it. */
+const MIN_SURE_LIKENESS = 0.8;
 
 /** An answer, or all wordings together, have more words than a title, so more of them match by chance. */
 const LONG_TEXT_FACTOR = 0.75;
@@ -153,10 +156,20 @@ function lacksMainWord(index: EntryIndex, query: Query, { names }: IndexedEntry)
   return names.every((name) => likeness(index, rest, name) < SAME_QUESTION);
 }
 
-const isAnswer = (index: EntryIndex, query: Query, subject: Subject, found: IndexedEntry): boolean =>
+const isGoodMatch = (index: EntryIndex, query: Query, subject: Subject, found: IndexedEntry): boolean =>
   (shareInOneText(query, found) >= MIN_SHARE_IN_ONE_TEXT[subject] && !lacksMainWord(index, query, found)) ||
   quotes(query, found) ||
   hasPhrase(query, found.answer);
+
+/** Whether the typed text asks an entry's own question, recalls a phrase of its answer, or has one of its error messages. */
+function asksTheSame(index: EntryIndex, query: Query, { names, whyNames, answer, messages }: IndexedEntry): boolean {
+  const typed = query.words.join(' ');
+  return (
+    (asksWhy(typed) ? whyNames : names).some((name) => likeness(index, query, name) >= MIN_SURE_LIKENESS) ||
+    hasPhrase(query, answer) ||
+    messages.some((message) => plainText(typed).includes(message))
+  );
+}
 
 /**
  * Dozens of questions share the words of "crash a follower", and crowd out the function that does it. So `count` functions get
@@ -181,7 +194,9 @@ const namedQuizzes = (index: EntryIndex, { defined }: Query): IndexedEntry[] =>
 export interface Answers {
   /** Best first. */
   readonly entries: readonly Entry[];
-  /** False if the entries are only the closest ones, and may be about something else. */
+  /** Whether the first entry has enough of the typed text to come before a request with the same words. */
+  readonly hasGoodMatch: boolean;
+  /** False if the entries are only the closest ones, and may be about something else. It never changes their order. */
   readonly isSure: boolean;
 }
 
@@ -201,8 +216,10 @@ export function bestAnswers(index: EntryIndex, typed: string): Answers {
   const ofFigure = keysOfFigure(typed).flatMap((key) => index.all().filter(({ entry }) => entryKey(entry) === key));
   const named = [...titled, ...ofFigure, ...entriesOfProject(index, query.words), ...namedQuizzes(index, query)];
   const [best] = good;
-  const isSure = named.length > 0 || (best !== undefined && isAnswer(index, query, subject, best.found));
-  const functionCount = isSure || subject === 'raft' ? 1 : 2;
+  const hasGoodMatch = named.length > 0 || (best !== undefined && isGoodMatch(index, query, subject, best.found));
+  const isOtherQuestion =
+    named.length === 0 && best?.found.entry.kind === 'question' && !asksTheSame(index, query, best.found);
+  const functionCount = hasGoodMatch || subject === 'raft' ? 1 : 2;
   const ordered = query.wantsExplanation ? good : withFunctionsInSight(good, functionCount);
   const entries = [...named, ...ordered.map(({ found }) => found)].map(({ entry }) => entry);
   const groups = entries.map(groupOf);
@@ -213,7 +230,7 @@ export function bestAnswers(index: EntryIndex, typed: string): Answers {
         i < named.length || all.slice(0, i).filter((one) => one.kind === kind).length < MAX_OF_ONE_KIND,
     )
     .slice(0, MAX_ANSWERS);
-  return { entries: shown, isSure };
+  return { entries: shown, hasGoodMatch, isSure: hasGoodMatch && !isOtherQuestion };
 }
 
 /**

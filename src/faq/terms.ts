@@ -116,6 +116,9 @@ export function definedTerms(text: string): string | undefined {
   return terms.filter((term) => terms.length === 1 || !RAFT_NAME_TERMS.has(term)).join(' ');
 }
 
+/** "Why" is filler, so "Why do we need a leader?" has the same terms as "What is a leader?". This tells them apart. */
+export const asksWhy = (text: string): boolean => /\bwhy\b|为什么|为何|为啥/i.test(text);
+
 const OTHER_SUBJECT_NAMES = wordSet(OTHER_SUBJECTS);
 
 export const isOtherSubject = (word: string): boolean => OTHER_SUBJECT_NAMES.has(word.toLowerCase());

@@ -64,13 +64,13 @@ export const TOOLS: Readonly<Record<ToolId, Tool>> = {
   homework: {
     title: later`Set homework`,
     about: later`Give students a link to your lesson, and they hand in a file with their answers.`,
-    wordings: later`homework | assignment | link for students | create an assignment for my students | assign coursework to my class`,
+    wordings: later`homework | assignment | link for students | create an assignment for my students | assign coursework to my class | assign homework`,
     link: '?area=learn',
   },
   grade: {
     title: later`Grade the students’ files`,
     about: later`The playground replays the files that students hand in, and makes a table of their points.`,
-    wordings: later`grade homework | marks | autograder | submissions | Canvas | Moodle | LMS gradebook | export grades as CSV for Excel | upload grades to Canvas or Moodle | check my students’ answers | zip of submissions | score what the class handed in | spreadsheet of points | Blackboard`,
+    wordings: later`grade homework | marks | autograder | submissions | Canvas | Moodle | LMS gradebook | export grades as CSV for Excel | upload grades to Canvas or Moodle | check my students’ answers | zip of submissions | score what the class handed in | spreadsheet of points | Blackboard | grade the files`,
     link: '?area=learn',
   },
   present: {
@@ -88,19 +88,19 @@ export const TOOLS: Readonly<Record<ToolId, Tool>> = {
   record: {
     title: later`Debug your MIT lab`,
     about: later`The recorder runs your Go tests, and the playground shows what went wrong in your Raft.`,
-    wordings: later`debug my Raft | recorder | trace | my lab test fails sometimes | flaky test | find the bug in my Go code | check my 6.824 or 6.5840 solution | visualize my own implementation | raft-playground record`,
+    wordings: later`debug my Raft | recorder | trace | my lab test fails sometimes | flaky test | find the bug in my Go code | check my 6.824 or 6.5840 solution | visualize my own implementation | raft-playground record | check my Go lab`,
     link: '?area=debug',
   },
   'any-language': {
     title: later`Test a Raft in any language`,
     about: later`The command raft-playground run starts your program as a cluster, causes faults and checks the answers.`,
-    wordings: later`test my implementation | Maelstrom | Jepsen | Raft in Python, Java, Rust or C++ | test my Rust implementation | test my Java implementation | test my Python implementation | check or verify my C++, C#, Golang, TypeScript, Kotlin, Scala, Elixir or Zig code | raft-playground run | check my Raft | Haskell OCaml Erlang Clojure Ruby Swift PHP Node.js | validate my own program or binary or library | test harness | conformance test`,
+    wordings: later`test my implementation | Maelstrom | Jepsen | Raft in Python, Java, Rust or C++ | test my Rust implementation | test my Java implementation | test my Python implementation | check or verify my C++, C#, Golang, TypeScript, Kotlin, Scala, Elixir or Zig code | raft-playground run | check my Raft | Haskell OCaml Erlang Clojure Ruby Swift PHP Node.js | validate my own program or binary or library | test harness | conformance test | test in any language`,
     link: '?area=debug',
   },
   'cluster-logs': {
     title: later`Read the logs of a real cluster`,
     about: later`Drop the logs of etcd or hashicorp/raft on the page, and see each election with its likely cause.`,
-    wordings: later`analyze log files | troubleshoot production | etcd, Consul, Vault or Nomad logs | paste or upload my etcd logs | parse journalctl or kubectl output | postmortem of an outage or incident | log analyzer or viewer | diagnose my Kubernetes cluster`,
+    wordings: later`analyze log files | troubleshoot production | etcd, Consul, Vault or Nomad logs | paste or upload my etcd logs | parse journalctl or kubectl output | postmortem of an outage or incident | log analyzer or viewer | diagnose my Kubernetes cluster | etcd logs`,
     link: '?area=debug',
   },
 };

@@ -17,7 +17,6 @@ export const BASICS: Topic = {
     {
       id: 'what-is-raft',
       question: later`What is Raft, and how does it work?`,
-      wordings: later`explain the raft consensus algorithm in simple terms | what is raft used for | raft protocol overview for beginners | how does raft keep replicas consistent | raft introduction basics | main idea of raft in a nutshell | how do the servers reach consensus`,
       answer: later`Raft is an algorithm that keeps the same data on several servers, even if some of them fail. They elect a leader, which puts all requests into a log and copies it to the others.`,
       section: 'paper §5',
       clip: {
@@ -50,7 +49,6 @@ export const BASICS: Topic = {
     {
       id: 'what-is-consensus',
       question: later`What is consensus, and why do I need it?`,
-      wordings: later`what problem does a consensus algorithm solve | why not just use a single server | why do distributed systems need agreement | single point of failure, high availability | distributed consensus meaning | what is the consensus problem | why do we need raft`,
       answer: later`Consensus means that several servers agree on the same decisions in the same order, even if some fail. A single server needs no agreement, but while it’s down, nobody can use its data.`,
       section: 'paper §2',
       clip: {
@@ -77,7 +75,6 @@ export const BASICS: Topic = {
     {
       id: 'replicated-state-machine',
       question: later`What is a replicated state machine?`,
-      wordings: later`what does state machine mean in raft | what is the FSM | must commands be deterministic | state machine replication | what is a state machine | who keeps the application state consistent | relation between the log and the state machine`,
       answer: later`The state machine is the application, such as a key/value store. Every server runs a copy and applies the same commands in the same order, so all copies reach the same state if the commands are deterministic.`,
       section: 'paper §2',
       clip: {
@@ -106,7 +103,6 @@ export const BASICS: Topic = {
     {
       id: 'why-a-log',
       question: later`Why does Raft replicate a log, and not the state?`,
-      wordings: later`why replicate a log of commands and not the data itself | why not send the latest value directly | could I do consensus without a log | why not copy the whole database on each write`,
       answer: later`A log puts the changes in one order, and holds each until it’s committed, so one that fails never touches the data. And a server that is behind needs only the entries that it missed, which are usually much smaller than the state.`,
       clip: {
         run: MISSED_ENTRIES,
@@ -131,7 +127,6 @@ export const BASICS: Topic = {
     {
       id: 'roles',
       question: later`What are leaders, followers and candidates?`,
-      wordings: later`which three states can a node be in | roles of raft nodes | difference between a follower and a candidate | state transitions of a server | master slave primary replica roles | what is a follower | what is a candidate | what is a leader | what does a candidate do | responsibilities of each role`,
       answer: later`The leader takes the clients’ requests and sends entries to the followers, which only respond. A follower that hears from no leader becomes a candidate, and a candidate with a majority’s votes becomes the leader.`,
       section: 'paper §5.1',
       clip: {
@@ -164,7 +159,6 @@ export const BASICS: Topic = {
     {
       id: 'why-a-leader',
       question: later`Why does Raft have a single leader?`,
-      wordings: later`what does the leader do | why must all writes go through the master | is the leader a bottleneck or a single point of failure | can raft be leaderless or multi-master | strong leader | what is the role of the leader | responsibilities of the leader`,
       answer: later`One leader can choose the order of requests without asking anybody, and entries flow only from it to the others, which keeps Raft simple. It limits how fast a cluster can write, but it’s replaced if it fails.`,
       section: 'paper §5',
       clip: {
@@ -194,7 +188,6 @@ export const BASICS: Topic = {
     {
       id: 'what-is-a-majority',
       question: later`What is a quorum, and how is it counted?`,
-      wordings: later`is the majority counted over live nodes or all nodes | does the leader count itself in the quorum | do dead nodes count toward the majority | is half of the nodes enough | quorum size formula n/2+1 | what is a majority | how many nodes form a quorum`,
       answer: later`A quorum is a majority: more than half of all voting members, including the leader and those that are down. That’s 2 of 3, 3 of 4, or 3 of 5.`,
       section: 'paper §5.2',
       clip: {
@@ -227,7 +220,6 @@ export const BASICS: Topic = {
     {
       id: 'why-majorities',
       question: later`Why is a majority enough?`,
-      wordings: later`why does raft need a majority and not all nodes | why more than half | can I configure a smaller quorum | quorum intersection overlap | can a minority keep operating | why must quorums overlap`,
       answer: later`Any two majorities have a server in common. So two candidates can’t both win a term. And each committed entry is on one of a winner’s voters, which would refuse a candidate with an older log.`,
       section: 'paper §5.4.3',
       clip: {
@@ -260,7 +252,6 @@ export const BASICS: Topic = {
     {
       id: 'how-many-failures',
       question: later`How many servers can fail?`,
-      wordings: later`how many node failures can a 5 node cluster tolerate | does a 3 node cluster survive one node going down | minimum number of nodes for high availability | should I run 3, 5 or 7 nodes | fault tolerance 2f+1 cluster size | maximum number of failed servers while staying available | what if some servers crash | how does raft achieve fault tolerance`,
       answer: later`A cluster needs a majority that is running and connected. So three servers survive one failure, five survive two, and 2f + 1 survive f.`,
       section: 'paper §2',
       clip: {
@@ -288,7 +279,6 @@ export const BASICS: Topic = {
     {
       id: 'odd-number',
       question: later`Why should a cluster have an odd number of servers?`,
-      wordings: later`does raft work with an even number of nodes | is 4 nodes better than 3 | why 3 or 5 members and not 4 or 6 | what if the cluster splits into two equal halves | odd even cluster size`,
       answer: later`An even number is safe, but the extra server doesn’t help: four need a majority of three, so they survive only one failure, as three do. And if four split into equal halves, neither half can commit.`,
       clip: {
         run: scriptedRun(`nodes 4
@@ -318,7 +308,6 @@ export const BASICS: Topic = {
     {
       id: 'two-servers',
       question: later`Can Raft run on one or two servers?`,
-      wordings: later`can I have high availability with only two nodes | 2 node cluster has no leader when one goes down | does a single node cluster elect itself | why do I need at least three nodes | two-node active passive failover | does raft work with only one node | standalone mode | any issues with running just a single node | cluster of size one`,
       answer: later`Raft runs on one or two servers, but then it survives no failure. A single server is its own majority, and a majority of two is both, so it takes three to go on without one.`,
       clip: {
         run: scriptedRun(`nodes 2
@@ -340,7 +329,6 @@ export const BASICS: Topic = {
     {
       id: 'safety-properties',
       question: later`Which safety properties does Raft guarantee?`,
-      wordings: later`what are the five properties in Figure 3 | what is state machine safety | which invariants always hold | is raft proven correct | safety guarantees correctness | how does raft ensure safety | which guarantees does raft give`,
       answer: later`Raft guarantees Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety. The last is the goal: no two servers ever apply different entries at the same index.`,
       section: 'paper Figure 3',
       clip: {
@@ -368,7 +356,6 @@ export const BASICS: Topic = {
     {
       id: 'which-messages',
       question: later`Which messages do Raft servers send?`,
-      wordings: later`what RPCs does raft use | what are RequestVote and AppendEntries | how do nodes communicate with each other | rpc message types | what is RequestVote`,
       answer: later`Basic Raft has two requests, each with a reply: candidates send RequestVote, and leaders send AppendEntries, which is also the heartbeat. Snapshots add a third, InstallSnapshot.`,
       section: 'paper §5.1',
       clip: {
@@ -396,7 +383,6 @@ export const BASICS: Topic = {
     {
       id: 'three-parts',
       question: later`Which parts does Raft divide consensus into?`,
-      wordings: later`what are the three subproblems of raft | main components of the algorithm | key features and design goals | why is raft designed for understandability | decomposition building blocks`,
       answer: later`Leader election chooses one server, log replication copies its entries to the others, and the safety rules keep every committed entry when the leader changes. Raft separates the three so that each is easier to understand.`,
       section: 'paper §5',
       clip: {
@@ -438,7 +424,6 @@ export const BASICS: Topic = {
     {
       id: 'server-variables',
       question: later`What do the variables in Figure 2 mean?`,
-      wordings: later`which state does each server keep | what are currentTerm, votedFor, commitIndex, lastApplied, nextIndex and matchIndex | volatile state on servers and on leaders | fields of the raft struct | explain Figure 2 of the paper`,
       answer: later`currentTerm is a server’s latest term, and votedFor its vote in it. commitIndex is the last entry that it knows is committed, lastApplied the last applied. nextIndex is what a leader sends a follower next, matchIndex what that has confirmed.`,
       section: 'paper Figure 2',
       clip: {
@@ -472,7 +457,6 @@ export const BASICS: Topic = {
     {
       id: 'required-parts',
       question: later`Which parts of Raft can an implementation leave out?`,
-      wordings: later`do I have to implement membership changes | are snapshots optional | is prevote necessary | what does a minimal raft need | can I skip sections 6 and 7 of the paper`,
       answer: later`Figure 2 is enough for a safe log on fixed servers. You need membership changes to replace servers, and snapshots to limit the log. Without PreVote and CheckQuorum, Raft is safe, but one bad link can stop it.`,
       section: 'paper §5',
       related: [{ tool: 'exercises' }],
@@ -480,14 +464,12 @@ export const BASICS: Topic = {
     {
       id: 'who-uses-raft',
       question: later`Which systems use Raft, and for what?`,
-      wordings: later`is raft used in real-world production software | use cases and applications of raft | examples of databases built on raft | when should I use raft | does kubernetes use raft | open source raft libraries | what else can raft be used for`,
       answer: later`etcd, which stores the state of Kubernetes, and Consul use Raft for configuration, locks and service discovery. Databases such as TiKV and CockroachDB replicate their data with it, and Kafka’s KRaft its metadata.`,
       related: [{ scenario: 'as-in-etcd' }],
     },
     {
       id: 'raft-name',
       question: later`Where does the name Raft come from?`,
-      wordings: later`what does RAFT stand for | is raft an acronym | why is it called raft | who invented raft and when | authors and history of the paper`,
       answer: later`Diego Ongaro and John Ousterhout of Stanford published Raft in 2014. The name isn’t an acronym, but it hints at “reliable, replicated, redundant and fault-tolerant”, and a raft is made of logs.`,
     },
   ],

@@ -9,7 +9,6 @@ export const COMMITS: Topic = {
     {
       id: 'when-committed',
       question: later`When is an entry committed?`,
-      wordings: later`what does committed mean | how does the leader advance commitIndex | how many acks are needed to commit a write | difference between replicated and committed | commit rule majority matchIndex | what is a committed entry | what is a commit | when is a write durable`,
       answer: later`An entry is committed when the leader that created it has it stored on a majority, counting itself. That commits all entries before it, too, and every later leader will have them.`,
       section: 'paper §5.3',
       clip: {
@@ -42,7 +41,6 @@ export const COMMITS: Topic = {
     {
       id: 'committed-and-applied',
       question: later`How is commitIndex different from lastApplied?`,
-      wordings: later`what is the difference between committed and applied | when is an entry applied to the state machine | can lastApplied be greater than commitIndex | commit index applied index | what is commitIndex | what is lastApplied | why separate commit from apply | can entries be applied asynchronously`,
       answer: later`commitIndex is the last entry that a server knows to be committed, and lastApplied the last that its state machine has carried out. A server applies only committed entries, in order, so lastApplied follows commitIndex.`,
       section: 'paper Figure 2',
       clip: {
@@ -71,7 +69,6 @@ export const COMMITS: Topic = {
     {
       id: 'followers-learn-commit',
       question: later`How do followers learn that an entry is committed?`,
-      wordings: later`is there a separate commit message | what is leaderCommit for | when does a follower apply an entry | why is the follower’s commitIndex behind the leader’s | commit notification | how does the leader notify followers of a commit | when do followers pass entries to their state machines`,
       answer: later`The leader puts its commitIndex into every AppendEntries, including heartbeats, as leaderCommit. There’s no separate commit message, so followers apply an entry a little later than the leader.`,
       section: 'paper §5.3',
       clip: {
@@ -98,7 +95,6 @@ export const COMMITS: Topic = {
     {
       id: 'follower-commit-limit',
       question: later`Why does a follower commit only up to the last new entry?`,
-      wordings: later`why min(leaderCommit, index of last new entry) | can I just set commitIndex to leaderCommit | follower applies a stale entry after a heartbeat | leaderCommit min`,
       answer: later`An AppendEntries proves that the logs match only up to its last entry. Beyond that, the follower may have old entries that the leader will replace, and taking leaderCommit as it is would apply them.`,
       section: 'paper Figure 2',
       clip: {
@@ -132,7 +128,6 @@ export const COMMITS: Topic = {
     {
       id: 'commit-index-decreases',
       question: later`Can commitIndex ever decrease?`,
-      wordings: later`can the commit index go backwards | leaderCommit is lower than my commitIndex | new leader has a smaller commit index than a follower | is commitIndex monotonic | can a commit be undone`,
       answer: later`A running server never lowers its commitIndex, even if a new leader sends a lower leaderCommit. After a restart, it can begin again at 0 or at the snapshot, but the entries stay committed.`,
       section: 'paper Figure 2',
       clip: {
@@ -159,7 +154,6 @@ export const COMMITS: Topic = {
     {
       id: 'answer-before-commit',
       question: later`When may the leader tell the client that a write succeeded?`,
-      wordings: later`can the leader reply before replicating | why not apply a command as soon as it is appended | does the leader respond before or after commit | acknowledge write early | when does the client get its response`,
       answer: later`The leader answers after it has committed and applied the entry. Before a majority has it, a new leader can be elected without it, and the write would be lost.`,
       section: 'paper §5.3',
       clip: {
@@ -186,7 +180,6 @@ export const COMMITS: Topic = {
     {
       id: 'leader-completeness',
       question: later`Why is a new leader sure to have every committed entry?`,
-      wordings: later`can a stale node get elected and overwrite committed data | can a committed entry ever be lost | how does raft prevent data loss on failover | why do voters compare logs | leader completeness election restriction | what is leader completeness | what is the election restriction | how do committed entries survive a leader crash | how does raft ensure that entries are not lost in a crash`,
       answer: later`A committed entry is on a majority, and a winner needs a majority’s votes. So one of its voters has the entry, and would refuse a candidate whose log is older than its own.`,
       section: 'paper §5.4',
       clip: {
@@ -223,7 +216,6 @@ export const COMMITS: Topic = {
     {
       id: 'figure-8',
       question: later`Why can’t a leader commit an entry from an earlier term by counting copies?`,
-      wordings: later`entry is replicated on a majority but not committed | explain Figure 8 of the raft paper | how can an entry on a majority still be overwritten | why must log[N].term equal currentTerm | why only commit entries of the current term | committing entries from previous terms 5.4.2 | what is Figure 8`,
       answer: later`An entry from an earlier term can be on a majority and still be replaced, because a server whose last entry has a higher term can win. So a leader commits it only together with an entry of its own term.`,
       section: 'paper §5.4.2',
       clip: {
@@ -275,7 +267,6 @@ export const COMMITS: Topic = {
     {
       id: 'no-op',
       question: later`Why does a new leader append a no-op entry?`,
-      wordings: later`what is the empty entry after an election for | how do old entries get committed if no client writes | commitIndex doesn’t advance after a leader change | is the blank entry required | noop dummy entry | what is a no-op`,
       answer: later`A leader can commit earlier entries only together with one of its own term. A no-op gives it one at once, so it learns what is committed, and can answer reads, without waiting for a client’s write.`,
       section: 'paper §8',
       clip: {
@@ -303,7 +294,6 @@ export const COMMITS: Topic = {
     {
       id: 'applied-on-a-majority',
       question: later`Must followers apply an entry before the client gets its answer?`,
-      wordings: later`how do I know that a majority has applied my command | is it safe to reply when only the leader has applied it | does a follower ack after storing or after applying | wait until all state machines have applied`,
       answer: later`Only the leader applies the entry before it answers; a majority just has to store it. That’s enough, because every later leader has the entry in its log, and applies it before anything newer.`,
       section: 'paper §5.3',
       clip: {

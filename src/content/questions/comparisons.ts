@@ -9,7 +9,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'raft-and-paxos',
       question: later`How does Raft differ from Paxos?`,
-      wordings: later`raft vs paxos | is raft just multi-paxos | why is raft easier to understand than paxos | which is better or faster, paxos or raft | why was raft invented | what is paxos | advantages of raft over paxos | why choose raft instead of paxos | similarities and differences`,
       answer: later`Raft and Multi-Paxos give the same guarantees at a similar cost, but Raft elects only a server that has all committed entries, and its logs have no holes. It was designed to be easier to understand: in its authors’ user study, 33 of 43 students scored higher on Raft (Figure 14), and 33 of 41 thought it easier to implement (Figure 15).`,
       section: 'paper §9.1, §10',
       related: [{ scenario: 'newest-log' }],
@@ -17,7 +16,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'raft-and-zab',
       question: later`How does Raft differ from ZooKeeper’s Zab?`,
-      wordings: later`raft vs zab | does zookeeper use raft | raft compared with viewstamped replication | is an epoch or a view the same as a term`,
       answer: later`Zab, Viewstamped Replication and Raft all have a leader that copies a log to a majority, and an epoch or view is like a term. Raft has fewer kinds of messages. It replicates commands, while ZooKeeper replicates the changes that its leader has computed.`,
       section: 'dissertation §11',
       related: [{ scenario: 'choose-a-leader' }],
@@ -25,7 +23,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'raft-and-two-phase-commit',
       question: later`How does Raft differ from two-phase commit?`,
-      wordings: later`raft vs 2PC | isn’t log replication just a two phase commit | consensus versus atomic commit | 2PC 3PC blocking coordinator`,
       answer: later`Two-phase commit makes different participants all commit or all abort, so it needs a yes from each, and can block if its coordinator fails. Raft keeps copies of the same data, and needs only a majority.`,
       clip: {
         run: THREE_CRASHES,
@@ -44,7 +41,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'raft-and-primary-backup',
       question: later`How does Raft differ from primary-backup replication?`,
-      wordings: later`raft vs master-slave replication | why not just replicate asynchronously to a standby | consensus compared with semi-synchronous replication | raft vs chain replication`,
       answer: later`Primary-backup needs somebody else to choose the next primary, and loses writes in a failover if it copies them asynchronously. Raft elects its own leader, and answers only when a majority has the write, so every later leader has it.`,
       clip: {
         run: FAILOVER,
@@ -71,14 +67,12 @@ export const COMPARISONS: Topic = {
     {
       id: 'flexible-quorums',
       question: later`Can Raft use other quorums than a majority, as in NWR?`,
-      wordings: later`flexible quorums as in Flexible Paxos | can I configure the number of acks for a commit | raft vs quorum reads and writes with R + W > N | different quorum sizes for elections and replication | weighted votes`,
       answer: later`Raft uses a majority for both elections and commits. A variant can commit with fewer servers if elections need more, so that every election quorum overlaps every commit quorum and every other election quorum. Then fewer failures can prevent an election.`,
       related: [{ exercise: 'electionQuorum' }, { scenario: 'majorities-overlap' }],
     },
     {
       id: 'cap-theorem',
       question: later`Is Raft CP or AP in the CAP theorem?`,
-      wordings: later`does raft violate the CAP theorem | does raft choose consistency or availability | is raft strongly consistent or eventually consistent | raft vs gossip and eventual consistency | CAP tradeoff`,
       answer: later`Raft is CP: it keeps the data consistent during a partition, and gives up availability on any side without a majority. Clients there wait, while a side with a majority goes on.`,
       clip: {
         run: PARTITION,
@@ -98,7 +92,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'byzantine-faults',
       question: later`Does Raft tolerate Byzantine faults?`,
-      wordings: later`what if a node is malicious or lies | a lying node | a follower is lying to the leader | a candidate lies | can a follower lie about its log | a server gets hacked | a hacker takes over the leader | can a compromised server break the cluster | raft vs PBFT | can raft be used for a blockchain with untrusted nodes | BFT failure model assumptions | what is a byzantine fault | can an attacker forge messages | which kinds of failure does raft assume, crash or fail-stop`,
       answer: later`Raft assumes that servers may stop, but never lie or break its rules. One that does can make the others disagree, so untrusted servers need a protocol such as PBFT, with 3f + 1 servers for f faults.`,
       section: 'paper §2',
       clip: {
@@ -130,7 +123,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'flp',
       question: later`Is Raft sure to make progress, despite FLP?`,
-      wordings: later`how does raft get around the FLP impossibility result | can elections go on forever | does raft guarantee liveness | is a leader always elected eventually | livelock termination asynchronous | what is liveness | safety versus liveness`,
       answer: later`Raft is safe however late messages are, but it doesn’t promise progress: with bad timing, elections can fail again and again. Random timeouts make that very unlikely while messages are much faster than the timeout.`,
       section: 'dissertation §9',
       clip: {
@@ -151,7 +143,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'weaknesses',
       question: later`What are Raft’s weaknesses?`,
-      wordings: later`disadvantages, drawbacks and limitations of raft | what does raft give up for simplicity | pros and cons, advantages and trade-offs | when is raft a bad choice | downsides and challenges`,
       answer: later`Every write goes through one leader, and waits for a round trip and the disks of a majority. Writes stop during an election and without a majority, and servers that lie aren’t tolerated. In return, Raft is consistent and fairly simple.`,
       clip: {
         run: THREE_CRASHES,
@@ -170,7 +161,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'more-servers',
       question: later`Do more servers make Raft faster?`,
-      wordings: later`does adding nodes increase write throughput | why not run a cluster of 100 nodes | is there a maximum cluster size | does raft scale horizontally | scalability large cluster`,
       answer: later`More servers survive more failures, but they make writes slower, because the leader sends every entry to each of them. To write more, systems split their data over many small Raft groups.`,
       section: 'dissertation §10.3',
       related: [{ scenario: 'after-a-crash' }],
@@ -178,7 +168,6 @@ export const COMPARISONS: Topic = {
     {
       id: 'proof',
       question: later`Has Raft been proven correct?`,
-      wordings: later`is there a formal proof of raft | TLA+ specification | is the safety argument a complete proof | formal verification and model checking with Coq or Verdi`,
       answer: later`The dissertation has a TLA+ specification of basic Raft and a proof of its safety, and the Verdi project checked a proof in Coq. Neither covers membership changes or snapshots, or promises progress.`,
       section: 'dissertation §8.1',
       related: [{ scenario: 'majorities-overlap' }, { tool: 'find-bugs' }],

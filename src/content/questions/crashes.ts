@@ -9,7 +9,6 @@ export const CRASHES: Topic = {
     {
       id: 'leader-crashes',
       question: later`What happens when the leader crashes?`,
-      wordings: later`what if the master node goes down | how does raft handle leader failure | who takes over when the primary dies | I killed the leader, what now | automatic failover re-election | how does the cluster recover from a failed leader`,
       answer: later`The heartbeats stop, so a follower times out and starts an election. If a majority is still running, it elects a new leader, which has every committed entry. Until then, clients have to wait and try again.`,
       section: 'paper §5.2',
       clip: {
@@ -41,7 +40,6 @@ export const CRASHES: Topic = {
     {
       id: 'failover-time',
       question: later`How long is the cluster without a leader after a crash?`,
-      wordings: later`how much downtime when the leader dies | how long does an election take | is the cluster unavailable during an election | can writes be served while there is no leader | failover time | service is not available to clients during an election`,
       answer: later`A failover takes about one election timeout (1 to 2 s in etcd), and another for each split vote. Most of that is the wait until a follower notices the silence, and no write is committed meanwhile.`,
       section: 'paper §5.6',
       chart: 'measure-etcd-failover',
@@ -50,7 +48,6 @@ export const CRASHES: Topic = {
     {
       id: 'uncommitted-entries',
       question: later`What happens to uncommitted entries when the leader crashes?`,
-      wordings: later`leader dies after replicating to only one follower | leader crashes before commit, is the write lost | can an uncommitted entry be committed later by the next leader | entry replicated to a minority | uncommitted log leader change | leader crashes before it has sent a request to all followers | new leader doesn’t have the entry | leader fails during replication`,
       answer: later`If the next leader has such an entry, it keeps it, and commits it along with the first entry that it commits in its own term. If not, the entry can be overwritten. No client was told that it was saved.`,
       section: 'paper §5.4.2',
       clip: {
@@ -84,7 +81,6 @@ export const CRASHES: Topic = {
     {
       id: 'crash-after-commit',
       question: later`What if the leader crashes after a commit, before the followers know of it?`,
-      wordings: later`leader replies to the client and dies before sending the commit index | entry is committed only on the leader, is it lost | how does the new leader know what was committed | crash between commit and next heartbeat`,
       answer: later`The entry is safe: a majority has it, and refuses to vote for an older log. So the new leader has it, and finds out that it’s committed when it commits an entry of its own term.`,
       section: 'paper §5.4',
       clip: {
@@ -112,7 +108,6 @@ export const CRASHES: Topic = {
     {
       id: 'old-leader-restarts',
       question: later`Does a crashed leader lead again when it restarts?`,
-      wordings: later`what happens when the old master comes back online | does the previous leader take its role back | which state does a node start in after a reboot | old leader recovers failback | is there an election after a node restarts`,
       answer: later`Every server restarts as a follower, with the term, vote and log from its disk. The old leader follows the new one and catches up. It leads again only if it wins a later election.`,
       section: 'paper §5.2',
       clip: {
@@ -138,7 +133,6 @@ export const CRASHES: Topic = {
     {
       id: 'follower-crashes',
       question: later`What happens when a follower crashes?`,
-      wordings: later`can the leader detect that a follower is down | how does a node catch up after being offline | what if a replica goes down and misses some writes | does the leader retry forever | what if a candidate crashes | follower failure recovery lagging | does a lagging follower catch up without new writes | node rejoins after a restart`,
       answer: later`The others go on as long as they are a majority, and the leader keeps trying to reach it. After its restart, the leader sends it the entries that it missed, or a snapshot if those were compacted.`,
       section: 'paper §5.5',
       clip: {
@@ -164,7 +158,6 @@ export const CRASHES: Topic = {
     {
       id: 'which-servers-are-down',
       question: later`How can I find out which servers are down?`,
-      wordings: later`get a list of the live nodes | detect an offline or unreachable peer | health check of the members | last contact with a follower | does a follower know whether the others are alive`,
       answer: later`Ask the leader when each follower last replied, because followers hear only from the leader. That’s still a guess: a silent server may have crashed, or be slow or cut off. Raft doesn’t need to know which.`,
       clip: {
         run: scriptedRun(`nodes 5
@@ -186,7 +179,6 @@ export const CRASHES: Topic = {
     {
       id: 'majority-down',
       question: later`What happens when a majority of the servers is down?`,
-      wordings: later`two of three nodes are down and writes hang | why doesn’t the last surviving node become leader | does the cluster recover by itself when the nodes come back | no leader after killing half of the nodes | quorum loss unavailable | what happens when a cluster loses its quorum | more than half of the servers crashed | only a minority is alive | can I still write`,
       answer: later`Nothing can be committed and no leader can be elected, because the rest can’t tell a crash from a partition. The cluster goes on by itself, with every committed entry, once a majority is back with its disks.`,
       section: 'paper §2',
       clip: {

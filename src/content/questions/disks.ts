@@ -9,7 +9,6 @@ export const DISKS: Topic = {
     {
       id: 'what-to-persist',
       question: later`What must a server keep on disk?`,
-      wordings: later`which state is persistent and which is volatile | why persist currentTerm, votedFor and log | what needs to be saved to stable storage | what survives a reboot | what goes into the WAL and the hard state | persistence durable state | what is persistent state`,
       answer: later`A server keeps its current term, its vote and its log on disk, and its snapshot if it has one. Everything else, such as its role and commitIndex, can be found out again after a restart.`,
       section: 'dissertation §3.8',
       clip: {
@@ -30,7 +29,6 @@ export const DISKS: Topic = {
     {
       id: 'why-persist-vote',
       question: later`Why must votedFor be on disk?`,
-      wordings: later`what if a node forgets who it voted for after a crash | can a restarted node vote twice in the same term | why is votedFor persistent state | node reboots in the middle of an election | persist vote restart`,
       answer: later`A server that forgot its vote could restart and vote for another candidate in the same term. Then both candidates could get a majority, and the term would have two leaders.`,
       section: 'dissertation §3.8',
       clip: {
@@ -62,7 +60,6 @@ export const DISKS: Topic = {
     {
       id: 'why-persist-term',
       question: later`Why must currentTerm be on disk?`,
-      wordings: later`can a node start at term 0 after a restart | why not take the term from the last log entry | what if the term is lost in a crash | why is currentTerm persistent state | persist term reboot`,
       answer: later`A server that forgot its term could vote again in an old term, or let a replaced leader overwrite newer entries. The log can’t tell it the term, because a term may have no entries.`,
       section: 'dissertation §3.8',
       clip: {
@@ -97,7 +94,6 @@ export const DISKS: Topic = {
     {
       id: 'commit-index-not-persisted',
       question: later`Why doesn’t commitIndex have to be on disk?`,
-      wordings: later`why are commitIndex and lastApplied volatile | commit index is 0 after a restart, is committed data lost | should I persist the commit index | how does a rebooted node learn what is committed | commitIndex volatile persist`,
       answer: later`The committed entries are on disk, and only the knowledge that they’re committed is lost. A leader tells the server again. After a restart of all servers, the new leader first commits an entry of its own term.`,
       section: 'dissertation §3.8',
       clip: {
@@ -123,7 +119,6 @@ export const DISKS: Topic = {
     {
       id: 'replay-after-restart',
       question: later`Does a server apply its log again after a restart?`,
-      wordings: later`how is the state machine recovered after a crash | are entries applied twice when a node reboots | should lastApplied be persisted | my FSM is in a database, must I replay the whole log | replay log recovery state machine | must the data be rebuilt from snapshot and log after a restart`,
       answer: later`A state machine in memory starts from the last snapshot, or empty, and applies the committed entries again. A state machine on disk must store lastApplied together with its data, so that it applies nothing twice.`,
       section: 'dissertation §3.8',
       clip: {
@@ -150,7 +145,6 @@ export const DISKS: Topic = {
     {
       id: 'all-servers-restart',
       question: later`What happens if all servers lose power at once?`,
-      wordings: later`whole cluster goes down and comes back, is data lost | can raft survive a power outage in the data center | all nodes crash at the same time | is it safe to stop and reboot every node together | full cluster restart blackout`,
       answer: later`Every committed entry is on the disks of a majority, so none is lost. As soon as a majority has restarted, it elects a leader, and the servers rebuild their data from their logs.`,
       section: 'dissertation §3.8',
       clip: {
@@ -183,7 +177,6 @@ export const DISKS: Topic = {
     {
       id: 'when-to-fsync',
       question: later`When must a server write to disk?`,
-      wordings: later`when should I call persist() | do I have to fsync before replying to an RPC | does every AppendEntries need a flush | can I batch fsyncs | must a follower sync the entry before the ack | persist before reply group commit`,
       answer: later`A server writes a change of its term, vote or log to disk before it sends a reply that depends on it, or counts its own vote or copy. One fsync can cover many entries, and a heartbeat that changes nothing needs none.`,
       section: 'dissertation §3.8',
       clip: {
@@ -214,7 +207,6 @@ export const DISKS: Topic = {
     {
       id: 'without-fsync',
       question: later`Is Raft still safe if I turn off fsync?`,
-      wordings: later`can I acknowledge before flushing, since there are three copies | is the page cache good enough | can raft run in memory only, without a disk | asynchronous log writes for speed | disable fsync nosync data loss`,
       answer: later`Without fsync, a power cut can erase entries and votes that a server has already confirmed. Then a write that a client was told about can be gone, however many servers had it in memory.`,
       section: 'dissertation §3.8',
       clip: {
@@ -245,7 +237,6 @@ export const DISKS: Topic = {
     {
       id: 'crash-during-write',
       question: later`What if a server crashes in the middle of a disk write?`,
-      wordings: later`node dies before the entry is flushed | power fails while persisting | torn write at the end of the WAL | do term, vote and log have to be saved atomically | partial write unsynced entries crash | how to write the persistent state atomically | half-written state file after a kill`,
       answer: later`The server hasn’t confirmed that write, so it can safely drop it when it restarts. But what remains must fit together: for example, the log must never have an entry of a later term than the stored term.`,
       clip: {
         run: scriptedRun(`nodes 3
@@ -277,7 +268,6 @@ export const DISKS: Topic = {
     {
       id: 'leader-writes-in-parallel',
       question: later`May a leader replicate an entry before it’s on its own disk?`,
-      wordings: later`does the leader have to fsync before sending to followers | can an entry be committed before the leader has persisted it | write locally and replicate at the same time | single node cluster lost an acknowledged write | leader parallel disk write replication`,
       answer: later`A leader may send an entry while its own disk is still writing. It counts its own copy only once that is on disk, so a majority of followers can even commit the entry without it.`,
       section: 'dissertation §10.2.1',
       clip: {
@@ -307,7 +297,6 @@ export const DISKS: Topic = {
     {
       id: 'slow-disk-elections',
       question: later`Why does a slow disk cause elections?`,
-      wordings: later`why does etcd lose its leader when the disk is slow | high fsync latency triggers leader changes | leader failed to send out heartbeat on time, likely from slow disk | slow fdatasync warning | do I need an SSD | disk IO latency wal_fsync heartbeat`,
       answer: later`If a leader waits for its disk in the same loop that sends heartbeats, a slow write makes it fall silent, and the followers time out. A faster disk, a longer election timeout or writing in the background helps.`,
       clip: {
         run: {
@@ -338,7 +327,6 @@ export const DISKS: Topic = {
     {
       id: 'disk-write-fails',
       question: later`What should a server do if a disk write fails?`,
-      wordings: later`fsync returned an error, can I retry | what happens when the disk is full | no space left on device on a follower | why does raft panic on a storage error | IO error EIO ENOSPC`,
       answer: later`The server must not confirm the write, and should stop, because it can’t know what is on its disk. To the others that’s an ordinary crash, and they go on if they’re a majority.`,
       clip: {
         run: scriptedRun(`nodes 3
@@ -360,7 +348,6 @@ export const DISKS: Topic = {
     {
       id: 'lost-disk',
       question: later`Can a server that has lost its disk rejoin the cluster?`,
-      wordings: later`I deleted the data directory of one node, can I just start it again | wiped node comes back empty with the same id | tocommit is out of range. Was the raft log corrupted, truncated, or lost? | member has already been bootstrapped | pod lost its volume | amnesia disk loss`,
       answer: later`It can’t safely return under its old identity, because it has forgotten its votes and the entries that it confirmed. Remove it, and add it as a new member, which gets the data from the leader.`,
       section: 'dissertation §3.8',
       clip: {
@@ -402,14 +389,12 @@ export const DISKS: Topic = {
     {
       id: 'corrupt-disk',
       question: later`What if the log on a server’s disk is corrupted?`,
-      wordings: later`does raft handle bit rot | WAL crc mismatch at startup | can I truncate a damaged log and carry on | checksum error in the raft log file | storage corruption repair`,
       answer: later`Raft assumes that a disk keeps what was written, so implementations add checksums. Cutting off damaged entries isn’t safe if the server had confirmed them: replace it by a new member.`,
       related: [{ scenario: 'old-backup' }, { scenario: 'failed-write' }],
     },
     {
       id: 'restore-from-backup',
       question: later`Can I restore one server from a backup and let it rejoin?`,
-      wordings: later`is it ok to roll back one member’s data directory | revert a node to a VM snapshot | start a replica from an old copy of its disk | how do I use a backup safely | restore backup single node`,
       answer: later`A restored server has forgotten what it confirmed since the backup, so committed writes can be lost. Add it as a new member instead, or restore the backup into a whole new cluster.`,
       section: 'dissertation §3.8',
       clip: {

@@ -9,7 +9,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'how-elections-work',
       question: later`How is a leader elected?`,
-      wordings: later`how does leader election work | what triggers an election | how is the first leader chosen at startup | how does a follower become master | does a candidate vote for itself | election process steps | when does a follower become a candidate | how does a candidate become leader | what happens when the election timeout elapses | possible outcomes of an election`,
       answer: later`A server that hears from no leader for an election timeout raises its term, votes for itself and asks the others for their votes. With the votes of a majority, it becomes the leader.`,
       section: 'paper §5.2',
       clip: {
@@ -41,7 +40,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'what-is-a-term',
       question: later`What is a term?`,
-      wordings: later`why does raft need term numbers | when is currentTerm incremented | how long does a term last | can a term have no leader | term epoch logical clock | what is the role of terms | what is currentTerm | how do terms detect stale leaders`,
       answer: later`A term is a numbered period that begins with an election and has at most one leader. It lasts until the next election, and every message carries it, so servers can recognise an old leader or an old message.`,
       section: 'paper §5.1',
       clip: {
@@ -71,7 +69,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'higher-term',
       question: later`What does a server do when a message has a higher or lower term?`,
-      wordings: later`leader receives RequestVote with a higher term | when does a leader step down | should I update my term even if I reject the vote | what to do with an RPC from a stale term | term mismatch convert to follower | peer has a later or newer term | incoming request has an obsolete term | candidate discovers a new term | how does a live leader respond to a candidate’s RequestVote | a leader receives AppendEntries from another leader`,
       answer: later`A server that sees a higher term, in a request or a reply, adopts it and becomes a follower, even if it then refuses the request. With a lower term, a reply is ignored, and a request gets a refusal that has the server’s own term.`,
       section: 'paper §5.1',
       clip: {
@@ -102,7 +99,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'when-to-vote',
       question: later`When does a server grant its vote?`,
-      wordings: later`how does a follower decide who to vote for | why is my RequestVote rejected | can a node vote twice or change its vote | does a candidate vote for another candidate | voting rules first come first served | how many votes does a server give per term | conditions for granting a vote | what does a RequestVote contain | who can vote`,
       answer: later`A server grants its vote if the candidate’s term isn’t behind its own, it has voted for nobody else in that term, and the candidate’s log is at least as up to date. The first such candidate gets it.`,
       section: 'paper §5.2',
       clip: {
@@ -130,7 +126,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'two-leaders-in-a-term',
       question: later`Can two leaders be elected in the same term?`,
-      wordings: later`how does raft guarantee only one leader | can two candidates both win the election | my test finds two leaders with the same term | election safety at most one leader | how many leaders can a term have | what is election safety`,
       answer: later`A term has at most one leader, because each server has one vote per term, and any two majorities have a server in common. Two leaders in one term mean a bug, or a disk that lost a vote.`,
       section: 'paper §5.2',
       clip: {
@@ -163,7 +158,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'wait-for-all-votes',
       question: later`Does a candidate have to wait for every vote?`,
-      wordings: later`can I become leader as soon as I have most of the votes | how many votes are needed to win | what if a node never answers my RequestVote | candidate wait all replies majority`,
       answer: later`A candidate leads as soon as a majority of the cluster has voted for it, counting its own vote. It asks all servers in parallel and doesn’t wait for the rest, which may be down.`,
       section: 'paper §5.2',
       clip: {
@@ -186,7 +180,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'candidate-hears-leader',
       question: later`What does a candidate do when it gets AppendEntries?`,
-      wordings: later`candidate receives a heartbeat, does it go back to follower | how does a candidate learn that it lost the election | another node claims to be leader during my election | candidate AppendEntries same term`,
       answer: later`If the sender’s term is at least as high as its own, the candidate accepts it as the leader and becomes a follower. If the term is lower, it refuses and stays a candidate.`,
       section: 'paper §5.2',
       clip: {
@@ -217,7 +210,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'term-after-lost-election',
       question: later`Does a candidate’s term go back after a lost election?`,
-      wordings: later`should I decrement currentTerm when the election fails | can a term ever decrease | roll back the term after losing | is the term monotonic`,
       answer: later`A term never goes back. The loser keeps it, because it has voted in that term, and would otherwise forget its vote. PreVote avoids raising the term when a majority would refuse.`,
       section: 'paper §5.1',
       clip: {
@@ -243,7 +235,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'reset-voted-for',
       question: later`When may votedFor be reset?`,
-      wordings: later`should I clear my vote when a heartbeat arrives | does a candidate reset votedFor when it steps down | what is votedFor for | votedFor reset null`,
       answer: later`A server clears votedFor only when it moves to a higher term. If it clears it within a term, even after the election is over, it can vote twice in that term.`,
       section: 'paper Figure 2',
       clip: {
@@ -274,7 +265,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'late-votes',
       question: later`Does a vote that arrives late still count?`,
-      wordings: later`RequestVote reply arrives after I started a new election | can votes be carried over to the next term | delayed vote response from an old term | stale vote reply`,
       answer: later`A vote counts only in the term in which it was given, and only while the server is still a candidate. The voter may have chosen somebody else in a later term, so counting an old vote can make two leaders.`,
       section: 'paper §5.2',
       clip: {
@@ -306,7 +296,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'up-to-date-log',
       question: later`Which of two logs is more up to date?`,
-      wordings: later`does the longest log always become leader | can a node with fewer entries win against one with more | what are lastLogIndex and lastLogTerm for | why not compare commitIndex when voting | up-to-date log comparison last term length | what does at least as up-to-date mean | why vote by last log index instead of commit index`,
       answer: later`The log whose last entry has the higher term is more up to date, however short it is. The length counts only if those terms are equal, and commitIndex isn’t compared at all.`,
       section: 'paper §5.4.1',
       clip: {
@@ -336,7 +325,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'who-can-win',
       question: later`Which servers can become the leader?`,
-      wordings: later`must the new leader have the newest log of all | can a node that is behind win the election | does the node with the highest term always win | given these logs, who could be elected | election eligibility | can any node become leader | can a follower with missing entries be elected`,
       answer: later`A server can win if its log is at least as up to date as the logs of a majority, counting its own. It needn’t have the newest log of all, and a high currentTerm doesn’t make up for an old log.`,
       section: 'paper §5.4.1',
       clip: {
@@ -357,7 +345,6 @@ export const ELECTIONS: Topic = {
     {
       id: 'preferred-leader',
       question: later`Can I choose which server leads?`,
-      wordings: later`how to make a specific node the leader | can nodes have election priorities or weights | pin the leader to one data center | force a node to become master | preferred leader priority election`,
       answer: later`Basic Raft has no preference, but a leader can hand over to a chosen server: it brings that server’s log up to date, then tells it to start an election. Priorities can be built on that.`,
       section: 'dissertation §3.10',
       clip: {
@@ -385,14 +372,12 @@ export const ELECTIONS: Topic = {
     {
       id: 'term-overflow',
       question: later`What happens when the term number overflows?`,
-      wordings: later`can the term counter wrap around | is a very large term a problem | what if the log index reaches its maximum | term overflow uint64`,
       answer: later`Raft has no rule for an overflow, and assumes that terms and indexes only grow. With 64 bits, an election every 10 ms would take billions of years to get there.`,
       related: [{ scenario: 'terms' }],
     },
     {
       id: 'when-leader-steps-down',
       question: later`When does a leader stop being the leader?`,
-      wordings: later`how does a leader become a follower | can a leader lose its role without crashing | does a leader stay forever or does its term expire | are elections held periodically | when does the leader change | when does a leader or candidate revert to follower`,
       answer: later`A leader has no time limit: it leads until it crashes or sees a higher term, for example because its heartbeats were late and a follower started an election. Extensions also make it step down when it hears from no majority, hands over, or is removed.`,
       section: 'paper §5.1',
       clip: {

@@ -18,7 +18,6 @@ export const LEARNERS: Topic = {
     {
       id: 'what-is-a-learner',
       question: later`What is a learner, and why should a new server start as one?`,
-      wordings: later`what is a non-voting member or observer | does a learner count towards the quorum | writes stall after adding an empty node | when can I promote a learner to a voter | can I have read replicas that don’t vote | nonvoter catch up | AddNonvoter | passive standby that only receives the log | learner vs follower | staging server`,
       answer: later`A learner gets the log, but has no vote and doesn’t count for a majority. A new voter with an empty log can hold up commits, so a server should catch up as a learner and get its vote afterwards.`,
       section: 'dissertation §4.2.1',
       clip: {
@@ -39,7 +38,6 @@ export const LEARNERS: Topic = {
     {
       id: 'learner-caught-up',
       question: later`When has a learner caught up enough to get a vote?`,
-      wordings: later`when is a new member ready for voting rights | can only promote a learner member which is in sync with leader | catch-up rounds before promotion | how close must the matchIndex of a non-voter be`,
       answer: later`It should be so close that commits needn’t wait long for it. The dissertation sends the log in rounds, each with all that the leader has then. The last of about ten rounds must take less than an election timeout.`,
       section: 'dissertation §4.2.1',
       clip: {
@@ -67,7 +65,6 @@ export const LEARNERS: Topic = {
     {
       id: 'learner-elections',
       question: later`Can a learner start an election?`,
-      wordings: later`a non-voting member keeps campaigning | can an observer become the leader | does a nonvoter have an election timer | demoted node sends RequestVote`,
       answer: later`A server that knows that it’s a learner starts no election, even without a leader. If yours does, it may have missed the entry that took its vote, or its timer doesn’t check the list of members.`,
       clip: {
         run: runLedByN1(
@@ -91,7 +88,6 @@ export const LEARNERS: Topic = {
     {
       id: 'what-is-a-witness',
       question: later`What is a witness?`,
-      wordings: later`can I run two data nodes and an arbiter | cheap tiebreaker node for a third site | witness vs learner | a voter without a state machine | arbiter witness replica | vote-only node | log-only replica | high availability with only two full copies`,
       answer: later`A witness votes and counts for a majority, but has no state machine, so it’s cheap and serves no clients. Designs differ in how much of the log it stores. Here, it stores the log and never leads.`,
       section: 'dissertation §11.7.2',
       clip: {
@@ -117,7 +113,6 @@ export const LEARNERS: Topic = {
     {
       id: 'witness-has-newest-log',
       question: later`Can a leader be elected if only the witness has the newest log?`,
-      wordings: later`two data nodes and an arbiter, why is there no leader after the master died | witness refuses to vote for the lagging replica | a majority is up but the election never ends with a witness | witness election stuck | arbiter is ahead of the surviving data node | drawbacks of a witness | tiebreaker has entries that the replica lacks`,
       answer: later`The witness refuses to vote for an older log, and here it can’t lead. Nothing is lost, but the cluster waits for a server that has those entries, unless the witness has a way to pass them on.`,
       clip: {
         run: { scenario: 'witness-has-newest-log' },

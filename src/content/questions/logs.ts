@@ -9,7 +9,6 @@ export const LOGS: Topic = {
     {
       id: 'what-is-the-log',
       question: later`What is the log, and what is in an entry?`,
-      wordings: later`what does a log entry contain | why does raft need a log | why does each entry store a term | difference between log index and term | replicated log structure | what is a log entry | what is a log index`,
       answer: later`The log is a server’s list of commands, in the order in which they are to be applied. Each entry has a command, an index, which is its position, and the term in which a leader created it.`,
       section: 'paper §5.3',
       clip: {
@@ -35,7 +34,6 @@ export const LOGS: Topic = {
     {
       id: 'how-replication-works',
       question: later`How does log replication work?`,
-      wordings: later`what happens when a client writes a value | steps of a write request from client to commit | how does the leader sync data to the followers | how many round trips does a write take | write path append replicate | normal operation step by step | how does the leader process a client request | life of a proposal`,
       answer: later`The leader appends the command to its log and sends it to all followers in AppendEntries. Once a majority has stored it, the leader commits it, applies it and answers the client. That usually takes one round trip.`,
       section: 'paper §5.3',
       clip: {
@@ -68,7 +66,6 @@ export const LOGS: Topic = {
     {
       id: 'heartbeats',
       question: later`What are heartbeats for?`,
-      wordings: later`how do followers detect that the leader is dead | why does the leader send empty AppendEntries | what does a heartbeat contain | how does a leader keep its leadership | heartbeat failure detection keepalive | what is a heartbeat | how is a failed leader detected`,
       answer: later`A heartbeat is an AppendEntries without entries, which the leader sends regularly. It restarts the followers’ election timers and tells them the commit index. When heartbeats stop, a follower assumes that the leader has failed.`,
       section: 'paper §5.2',
       clip: {
@@ -96,7 +93,6 @@ export const LOGS: Topic = {
     {
       id: 'no-gaps',
       question: later`Can a log have holes?`,
-      wordings: later`what if a follower receives entry 5 before entry 4 | can entries be committed or applied out of order | follower is missing entries before prevLogIndex | log gaps contiguous order`,
       answer: later`A Raft log has no holes. A follower refuses entries if it lacks the one before them, and the leader then sends the earlier ones. Entries are also committed and applied in the order of the log.`,
       section: 'paper §5.3',
       clip: {
@@ -121,7 +117,6 @@ export const LOGS: Topic = {
     {
       id: 'next-and-match',
       question: later`Why does a leader keep both nextIndex and matchIndex?`,
-      wordings: later`isn’t nextIndex always matchIndex + 1 | how are nextIndex and matchIndex initialized after an election | how does a new leader know what each follower has | nextIndex matchIndex difference | what is nextIndex | what is matchIndex`,
       answer: later`nextIndex is a guess of what to send next: it starts just after the leader’s last entry, and can go back. matchIndex is what the follower has confirmed: it starts at 0, and only it counts for a commit.`,
       section: 'paper Figure 2',
       clip: {
@@ -147,7 +142,6 @@ export const LOGS: Topic = {
     {
       id: 'update-match-index',
       question: later`What should matchIndex be after a successful AppendEntries?`,
-      wordings: later`can I set matchIndex to the length of the leader’s log | can the follower reply with its last log index | how to update matchIndex and nextIndex on success | matchIndex prevLogIndex + len(entries)`,
       answer: later`If the request is from the current term, matchIndex becomes its prevLogIndex plus its number of entries, unless it’s already higher. The end of either log is wrong: the leader’s may have grown, and the follower’s may be unchecked.`,
       clip: {
         run: scriptedRun(`nodes 3
@@ -178,7 +172,6 @@ export const LOGS: Topic = {
     {
       id: 'late-replies',
       question: later`How does a leader deal with late or repeated AppendEntries replies?`,
-      wordings: later`responses arrive out of order and matchIndex is wrong | can matchIndex ever decrease | reply from a previous term arrives after re-election | stale reply reordered matchIndex`,
       answer: later`The leader ignores replies to requests of earlier terms, takes matchIndex from what that request held, and never lowers it within its term. Otherwise a late reply undoes what a newer one confirmed.`,
       clip: {
         run: scriptedRun(`nodes 3
@@ -209,7 +202,6 @@ export const LOGS: Topic = {
     {
       id: 'pipelining',
       question: later`Can a leader send more entries before the last ones are confirmed?`,
-      wordings: later`must the leader wait for an ack before the next AppendEntries | can one AppendEntries carry several entries | how to improve replication throughput on a high latency link | pipelining inflight window batching | what is pipelining | what is batching | how does pipelined replication work`,
       answer: later`A leader can put many entries in one message (batching), and have several messages on their way (pipelining). That’s safe because of the consistency check: if one is lost, the follower refuses the next, and the leader goes back.`,
       section: 'dissertation §10.2.2',
       clip: {
@@ -237,7 +229,6 @@ export const LOGS: Topic = {
     {
       id: 'pipeline-stalls',
       question: later`Why does a pipelining leader stop sending to one follower?`,
-      wordings: later`inflight window is full and the follower never catches up | pipelined messages were lost and replication is stuck | leader resends the same entries after every rejection | flow control probe replicate max inflight`,
       answer: later`If all messages in the window are lost, no answer frees it, so a heartbeat has to restart the sending. One lost message also causes several refusals, and the leader should go back only once for them.`,
       clip: {
         run: scriptedRun(`nodes 3
@@ -269,7 +260,6 @@ export const LOGS: Topic = {
     {
       id: 'slow-follower',
       question: later`Does one slow follower slow down every write?`,
-      wordings: later`does the leader wait for all replicas before it replies | does the leader wait for all followers | is raft replication synchronous or asynchronous | does a lagging node block the cluster | slow follower write latency straggler | should the leader wait for AppendEntries replies | a follower doesn’t respond`,
       answer: later`The leader answers as soon as the fastest majority has the entry, so a slow minority doesn’t hold up a write. It keeps sending to the slow followers until they have it, too.`,
       section: 'paper §5.3',
       clip: {
@@ -290,7 +280,6 @@ export const LOGS: Topic = {
     {
       id: 'append-entries-fields',
       question: later`What does an AppendEntries message contain?`,
-      wordings: later`what is AppendEntries | arguments and results of the AppendEntries RPC | what does a follower do when it receives AppendEntries | why is leaderId sent`,
       answer: later`It has term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit. A follower refuses it if the term is old or the previous entry doesn’t match. Otherwise it replaces conflicting entries, adds the new ones, and commits up to leaderCommit, but not past them.`,
       section: 'paper Figure 2',
       clip: {
@@ -317,7 +306,6 @@ export const LOGS: Topic = {
     {
       id: 'match-and-commit-index',
       question: later`Is matchIndex the same as a follower’s commitIndex?`,
-      wordings: later`difference between matchIndex and commitIndex | how is commitIndex computed from matchIndex | does the leader know the commit index of its followers`,
       answer: later`matchIndex is how far the leader knows that a follower has stored its log, committed or not. The leader commits an entry of its term once a majority has stored it, and the follower’s commitIndex moves only when it hears of that.`,
       section: 'paper Figure 2',
       clip: {
@@ -345,7 +333,6 @@ export const LOGS: Topic = {
     {
       id: 'first-index',
       question: later`Why does the log start at index 1?`,
-      wordings: later`is the log 0-indexed or 1-indexed | what are prevLogIndex and prevLogTerm for the first entry | lastLogTerm of a log with no entries | sentinel at index 0 | initial values`,
       answer: later`Index 0 then means “no entry”, with term 0. The first AppendEntries has prevLogIndex 0, which every log matches, and commitIndex, lastApplied and matchIndex can all start at 0.`,
       section: 'paper Figure 2',
       clip: {

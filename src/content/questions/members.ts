@@ -10,7 +10,6 @@ export const MEMBERS: Topic = {
     {
       id: 'add-a-server',
       question: later`How do I add a server to a running cluster?`,
-      wordings: later`how does a new node join | how does membership change work | scale from 3 to 5 nodes without downtime | where is the cluster configuration stored | AddServer AddVoter member add | dynamic reconfiguration | what is a membership change | what is a configuration | add or remove nodes at runtime | grow the cluster | bring another machine in | ProposeConfChange ConfChangeAddNode | add_peer`,
       answer: later`The leader appends an entry with the new list of members, and sends the new server its log or snapshot. The change is complete when a majority of the new list commits it. Add one server at a time, best as a learner first.`,
       section: 'dissertation §4.1',
       clip: {
@@ -31,7 +30,6 @@ export const MEMBERS: Topic = {
     {
       id: 'remove-a-server',
       question: later`How do I remove a server from the cluster?`,
-      wordings: later`how to scale down or decommission a node | when can I shut down a removed member | can I just turn off a node that I no longer need | shrink the cluster | RemoveServer member remove peer | when can removed servers be shut down | safely take one node out of three | go from five nodes to three | kick out a peer | leave the cluster gracefully`,
       answer: later`The leader appends a list of members without that server. Switch the server off once that entry is committed. A server that is only switched off stays a member, and the majority doesn’t get smaller.`,
       section: 'dissertation §4.1',
       clip: {
@@ -52,7 +50,6 @@ export const MEMBERS: Topic = {
     {
       id: 'one-server-at-a-time',
       question: later`Why may only one server be added or removed at a time?`,
-      wordings: later`why not switch directly from the old to the new configuration | can I add two nodes at once | how can a reconfiguration cause two leaders | why is a single-server change safe | disjoint majorities Figure 10 | why are membership changes dangerous | jump from three to five members in one step | old and new quorums must intersect | split brain while resizing`,
       answer: later`Servers switch to a new list at different moments. If the lists differ by one server, any old and new majority overlap. With more, each could elect its own leader, so that takes joint consensus.`,
       section: 'dissertation §4.1',
       clip: {
@@ -83,7 +80,6 @@ export const MEMBERS: Topic = {
     {
       id: 'what-is-joint-consensus',
       question: later`What is joint consensus?`,
-      wordings: later`what does C_old,new mean | how to replace several nodes at once | why are two majorities needed during a reconfiguration | joint consensus vs single-server change | is a majority of the union enough | two-phase membership change | what are C_old and C_new in Figure 11 | when does joint consensus begin and end | ConfChangeV2 EnterJoint LeaveJoint | transitional configuration | incoming and outgoing voters | swap members atomically`,
       answer: later`It’s a step between two lists of members, in which every election and commit needs a majority of the old list and a majority of the new. So any number of servers can be replaced safely at once.`,
       section: 'paper §6',
       clip: {
@@ -107,7 +103,6 @@ export const MEMBERS: Topic = {
     {
       id: 'crash-in-joint-consensus',
       question: later`What if the leader crashes in the middle of joint consensus?`,
-      wordings: later`leader dies during a reconfiguration, who finishes it | which configuration does the election use during a change | failover between C_old,new and C_new | when may the leader append C_new | joint consensus leader failure | cluster is stuck in the joint state | new leader inherits a half-done reconfiguration | who can be elected under C_old,new`,
       answer: later`A new leader that has the joint entry needs both majorities. It commits that entry together with one of its own term, and only then appends the new list. If a server without the joint entry wins, the change is dropped.`,
       section: 'paper §6',
       clip: {
@@ -147,7 +142,6 @@ export const MEMBERS: Topic = {
     {
       id: 'when-change-takes-effect',
       question: later`When does a new list of members take effect?`,
-      wordings: later`is a configuration used when it is appended or when it is committed | why use an uncommitted config entry | does a conf change apply on commit | which quorum commits the membership entry | configuration append vs apply time | latest vs committed configuration | when to call ApplyConfChange | from when does the added node count`,
       answer: later`A server uses the latest list in its log, committed or not. So once that entry is committed, a majority is known to use it. etcd differs: it switches when it applies the entry.`,
       section: 'dissertation §4.1',
       clip: {
@@ -178,7 +172,6 @@ export const MEMBERS: Topic = {
     {
       id: 'change-undone',
       question: later`Can a membership change be undone by the next leader?`,
-      wordings: later`what if the add-server entry never gets committed | config entry is truncated from the log | leader fails while adding a node | do I have to revert to the previous configuration | uncommitted configuration overwritten rollback | the node I added vanished after a failover | restore the peers when truncating the log | AddVoter failed with leadership lost`,
       answer: later`Until it’s committed, a change can be overwritten like any other entry. A server that loses the entry goes back to the list before it, and the change has to be requested again.`,
       section: 'dissertation §4.1',
       clip: {
@@ -206,7 +199,6 @@ export const MEMBERS: Topic = {
     {
       id: 'overlapping-changes',
       question: later`Can two membership changes run at the same time?`,
-      wordings: later`why is my second conf change rejected | another configuration change is in progress | must I wait between adding two nodes | concurrent reconfigurations | pending conf change | pendingConfIndex | ignoring conf change, possible unapplied conf changes | add and remove peers in parallel`,
       answer: later`A leader starts a change only when the previous one is committed, and after it has committed an entry of its own term. Otherwise two lists whose majorities don’t overlap could be in use together.`,
       section: 'dissertation §4.1',
       clip: {
@@ -230,7 +222,6 @@ export const MEMBERS: Topic = {
     {
       id: 'single-server-change-bug',
       question: later`What was the bug in single-server membership changes?`,
-      wordings: later`why must a new leader commit an entry before changing the configuration | is the algorithm in the dissertation unsafe | 2015 raft-dev membership bug | conf change is refused right after an election | no-op before reconfiguration | errata of Ongaro’s thesis | competing configuration changes across terms | can one-at-a-time changes lose data`,
       answer: later`Two leaders of different terms could each start a change from the same list, with majorities that don’t overlap, and lose a committed entry. The fix, from 2015: a leader first commits an entry of its own term.`,
       clip: {
         run: { scenario: 'change-too-early' },
@@ -257,7 +248,6 @@ export const MEMBERS: Topic = {
     {
       id: 'remove-the-leader',
       question: later`What happens when the leader itself is removed from the cluster?`,
-      wordings: later`can the leader take itself out of the configuration | leader is not part of C_new | how do I decommission the current master | when does a removed leader step down | remove leader membership | RemoveServer with my own id | leader manages a cluster that it doesn’t belong to | retire the primary`,
       answer: later`It leads until the change is committed, without counting itself, and then steps down. The others elect a leader after an election timeout. Handing over the leadership first avoids that wait.`,
       section: 'dissertation §4.2.2',
       clip: {
@@ -289,7 +279,6 @@ export const MEMBERS: Topic = {
     {
       id: 'removed-server-disrupts',
       question: later`How can a server that was removed still disrupt the cluster?`,
-      wordings: later`a node I deleted keeps starting elections | does a removed member know that it was removed | old peer sends RequestVote with higher and higher terms | leader steps down after removing a node | removed node disruptive server | removed members force the leader back to follower | ghost of a decommissioned node bumps the term | evicted peer is still running | elections began after scaling down`,
       answer: later`It gets no more heartbeats, so it starts elections, and its higher term makes the leader step down. To prevent that, servers ignore vote requests while they hear from a leader, which is part of CheckQuorum here.`,
       section: 'dissertation §4.2.3',
       clip: {
@@ -316,7 +305,6 @@ export const MEMBERS: Topic = {
     {
       id: 'replace-dead-server',
       question: later`How do I replace a server that has failed for good?`,
-      wordings: later`should I add the new node first or remove the dead one first | swap a broken machine | move a member to new hardware or a new IP address | adding a member while one is down lost the quorum | replace failed node order | one of three hosts burned down | the VM of a member was terminated | replace an unhealthy etcd member`,
       answer: later`First remove the dead server. Then add a new one as a learner, and promote it when it has caught up. If the old server still works, add before you remove.`,
       clip: {
         run: runLedByN1(
@@ -347,14 +335,12 @@ export const MEMBERS: Topic = {
     {
       id: 'reuse-server-id',
       question: later`Can a new server use the id of a removed one?`,
-      wordings: later`reuse a node ID after removing the member | add a deleted peer back under the same name | the member has been permanently removed from the cluster | must server ids be unique for ever | is an IP address a good node id`,
       answer: later`Give it a new id, as etcd requires. An id stands for a disk with its votes and entries. A server with an old list of members, or a late message, could confuse the new server with the old one.`,
       related: [{ scenario: 'two-clusters' }],
     },
     {
       id: 'dead-servers-still-count',
       question: later`Does the majority get smaller when servers are down?`,
-      wordings: later`is the quorum counted from live nodes or from all members | does raft remove dead nodes automatically | why can’t the remaining nodes just carry on | can I remove a member without a quorum | failed peers still count quorum size | do offline nodes count in n/2+1 | dynamic quorum | autopilot dead server cleanup`,
       answer: later`A majority is counted from all voters in the list, running or not, because a silent server may only be cut off. Only a membership change makes the list shorter, and that needs a majority too.`,
       section: 'dissertation §4.4',
       clip: {
@@ -379,7 +365,6 @@ export const MEMBERS: Topic = {
     {
       id: 'bootstrap',
       question: later`How does a new cluster get its first list of members?`,
-      wordings: later`how do I bootstrap a raft cluster | how do nodes discover each other at the first start | should every node call BootstrapCluster | initial-cluster-state new or existing | I ended up with two clusters, cluster ID mismatch | initial configuration peers | bootstrap-expect | start the very first node | seed nodes | every node elects itself in a cluster of its own`,
       answer: later`The operator gives the first servers the same list, or starts one server alone and adds the others. Later servers must start without a list and get it from the leader, or they can form a second cluster.`,
       section: 'dissertation §4.4',
       clip: {
@@ -411,7 +396,6 @@ export const MEMBERS: Topic = {
     {
       id: 'change-members-offline',
       question: later`Why not stop all servers and edit the list of members?`,
-      wordings: later`change the peers in the config file and restart everything | take the cluster offline to reconfigure it | is static membership enough | why do membership changes go through the log`,
       answer: later`That can work, but the cluster is down meanwhile, and mistakes are easy. Servers that keep the old list can form a second cluster. And if a majority of the new list lacks a committed entry, it can be lost.`,
       section: 'paper §6',
       related: [{ scenario: 'two-clusters' }],
@@ -419,7 +403,6 @@ export const MEMBERS: Topic = {
     {
       id: 'messages-from-non-members',
       question: later`Should a server accept messages from one that isn’t in its list?`,
-      wordings: later`AppendEntries from an unknown leader | do I grant a vote to a candidate outside my configuration | how does a new node with an empty config accept the leader | RPC from unknown peer | sender isn’t among my peers | should I check membership before handling an RPC | ignore a stranger’s vote request`,
       answer: later`A server handles requests without looking at its list, which may be out of date. Otherwise a new server could never get the log, and a vote that an election needs could be refused. hashicorp/raft differs, and refuses its vote.`,
       section: 'dissertation §4.1',
       clip: {

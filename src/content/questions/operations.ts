@@ -10,7 +10,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'no-cluster-leader',
       question: later`Why does my cluster have no leader?`,
-      wordings: later`etcdserver: no leader | Consul says No cluster leader, failed to sync remote state | Vault: local node not active but active cluster node not found | nodes are up but can’t elect a master, stuck in candidate state | election never finishes in production | no leader troubleshooting etcd Consul Nomad | a leader can never be elected | no leader after restarting all servers | election timeout reached, restarting election | lost the leader after adding servers`,
       answer: later`A leader needs votes from a majority of the configured members, so usually too many are down, can’t reach each other, or have a wrong member list. Drop their logs on the page to see the reason (for etcd and hashicorp/raft).`,
       clip: {
         run: runLedByN1(
@@ -34,7 +33,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'frequent-elections',
       question: later`My cluster keeps electing new leaders. How do I find the cause?`,
-      wordings: later`etcd leader changes all the time, why | leader flapping and the term keeps going up in production | heartbeat timeout reached, starting election | etcdserver: leader changed | unstable leadership under heavy load or high CPU | frequent leader elections troubleshooting | election storms | leader_changes_seen_total keeps rising | master switches every few minutes | spurious failovers`,
       answer: later`Followers start an election when heartbeats come late, often because of a slow disk, a busy CPU or lost packets. Drop the logs of all members on the page: it lists each election with its likely cause (for etcd and hashicorp/raft).`,
       clip: {
         run: runLedByN1(
@@ -67,7 +65,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'failed-to-contact-quorum',
       question: later`Consul says that it failed to contact a quorum and steps down. Why?`,
-      wordings: later`failed to contact quorum of nodes, stepping down | leadership lost while committing log | etcd: stepped down to follower since quorum is not active | Vault or Nomad leader loses leadership, leader lease timeout | braft or jraft leader steps down when alive nodes don’t satisfy quorum | leader gives up although nobody crashed | LeaderLeaseTimeout | failed to heartbeat to a peer, then entering follower state`,
       answer: later`The leader heard from no majority in time, so it stepped down to let its clients look for another. The cause is usually the network, load or slow disks, and the members’ logs help to tell which.`,
       section: 'dissertation §6.2',
       clip: {
@@ -91,7 +88,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'etcd-request-timed-out',
       question: later`What does “etcdserver: request timed out” mean?`,
-      wordings: later`context deadline exceeded when writing to etcd | request timed out, possibly due to previous leader failure | Kubernetes API server gets etcd timeouts | timed out enqueuing operation | writes hang although there is a leader | proposals pending or failed | etcdctl put hangs | endpoint is unhealthy: failed to commit proposal | kubectl fails with an etcd timeout`,
       answer: later`The request wasn’t committed and applied in time, for example because the leader changed, a majority is unreachable, or disks are slow. A write that timed out may still take effect later.`,
       clip: {
         run: runLedByN1(`${THREE_NODE_SETUP}  noop off  retry 5000`, `@100 crash n2, n3; call c1 put x 1`),
@@ -111,7 +107,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'etcd-slow-warnings',
       question: later`What do etcd’s warnings about late heartbeats and slow requests mean?`,
-      wordings: later`failed to send out heartbeat on time, server is likely overloaded | apply request took too long | slow fdatasync, wal sync duration warning | does etcd need an SSD | which metrics should I monitor for a Raft cluster | etcd high latency warning | leader is overloaded likely from slow disk | wal_fsync_duration_seconds is high | read-only range request took too long`,
       answer: later`A member was held up, most often by its disk, otherwise by its CPU or the network. Watch the fsync time, the round-trip time and the number of leader changes: a leader that is silent for an election timeout gets replaced.`,
       clip: {
         run: runLedByN1(
@@ -142,14 +137,12 @@ export const OPERATIONS: Topic = {
     {
       id: 'etcd-quota',
       question: later`What does etcd’s “database space exceeded” mean?`,
-      wordings: later`alarm NOSPACE raised | mvcc: database space exceeded | quota-backend-bytes | etcdctl defrag and alarm disarm | etcd is full and rejects writes | db size reached 2 GB | Kubernetes can’t create objects, etcd is out of space`,
       answer: later`One member’s database has reached its quota, so the whole cluster accepts only reads and deletes. Raft’s snapshots don’t shrink that database. Raise the quota, or compact old revisions and defragment, and then disarm the alarm.`,
       related: [{ tool: 'cluster-logs' }],
     },
     {
       id: 'forced-recovery',
       question: later`How do I recover a cluster whose majority is gone for good?`,
-      wordings: later`two of three nodes are permanently lost, how do I restore from the last one | etcd force-new-cluster | Consul or Vault outage recovery with peers.json | can’t remove dead peers because there is no leader | TiKV unsafe recovery, braft reset_peers | disaster recovery single surviving node | permanent quorum loss | RecoverCluster | only one machine is left, how do I get it going | override the membership by hand`,
       answer: later`Raft can’t do it, because changing the members needs a majority too. An operator can force a survivor to be the only member, and then add new servers, but committed writes that it had missed are lost.`,
       clip: {
         run: { scenario: 'recovery-loses-write' },
@@ -175,7 +168,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'forced-recovery-loses-data',
       question: later`Can a forced recovery lose data?`,
-      wordings: later`is force-new-cluster safe | why is peers.json recovery dangerous | which surviving node should I recover from | why doesn’t Raft shrink the quorum automatically when nodes die | unsafe recovery data loss | recent keys are missing after disaster recovery | risks of resetting the peers | old nodes come back after a forced new cluster`,
       answer: later`A committed write needs to be on a majority only, so the survivor may have missed it, and then it’s gone. Recover from the server with the most up-to-date log, and never restart the others with their old data.`,
       clip: {
         run: { scenario: 'recovery-loses-write' },
@@ -202,7 +194,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'rolling-restart',
       question: later`How do I restart or upgrade a cluster without an outage?`,
-      wordings: later`rolling restart order, leader first or last | zero downtime upgrade of etcd, Consul or Vault | how to take the leader down for maintenance | graceful shutdown of the master node | rolling upgrade patch reboot | deploy a new version node by node | drain a member for a kernel update | how many pods may restart at once`,
       answer: later`Restart the followers one at a time, and let each catch up before the next. Then transfer the leadership to one of them before you stop the old leader, so that nobody waits for an election timeout.`,
       section: 'dissertation §3.10',
       clip: {
@@ -235,7 +226,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'leadership-transfer',
       question: later`How does a leadership transfer work?`,
-      wordings: later`how do I move the leader to another node by hand | what is TimeoutNow for | etcdctl move-leader, transfer_leader | can I force a leader change or make the leader step down | hand over leadership switchover | what is leadership transfer | make a chosen node the primary | MsgTransferLeader | leader resigns in favour of a follower`,
       answer: later`The leader stops taking new requests, brings the target’s log up to date, and sends it TimeoutNow. The target starts an election at once, and very likely wins. If that takes longer than an election timeout, the old leader takes requests again.`,
       section: 'dissertation §3.10',
       clip: {
@@ -269,7 +259,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'two-data-centres',
       question: later`Can a cluster in two data centres survive the loss of either one?`,
-      wordings: later`how to deploy Raft across 2 datacenters or availability zones | active-active etcd with two sites | do I need a third site as tie breaker | how should I spread five nodes over racks or AZs | data center failure automatic failover | stretch a cluster over two rooms | primary site and disaster recovery site | 3 + 2 placement`,
       answer: later`At most one of two sites can hold a majority, so losing that site stops the cluster. To survive the loss of any site, use three, and give none of them half of the votes or more: for example 2, 2 and 1.`,
       clip: {
         run: runLedByN1(
@@ -293,7 +282,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'wide-area',
       question: later`How well does Raft work across regions, with high latency?`,
-      wordings: later`can I run etcd or Consul over a WAN | geo-distributed cluster write latency | nodes on different continents | how many round trips does a write take | cross-region multi-region RTT | replicas in Europe, America and Asia | where should the leader be placed | 200 ms ping between members`,
       answer: later`Raft stays correct, but each write takes the client’s round trip to the leader, plus the leader’s round trip to its nearest majority. Keep those close together, and set the election timeout well above the longest round trip.`,
       section: 'paper §5.6',
       clip: {
@@ -318,7 +306,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'etcd-timeouts',
       question: later`Which timeouts does etcd use, and when should I change them?`,
-      wordings: later`recommended values for heartbeat-interval and election-timeout in production | what are etcd’s default timeouts | should I raise the timeout on a slow network or in the cloud | Consul raft_multiplier, election tick | tuning timeouts | ElectionTick and HeartbeatTick | ETCD_ELECTION_TIMEOUT | etcd settings for a high ping`,
       answer: later`By default, etcd sends heartbeats every 100 ms, and its election timeout is 1,000 ms. Raise both on slow networks or disks, equally on all members: the timeout should be at least ten round trips. Failover then takes longer.`,
       related: [
         { measurement: 'measure-etcd-failover' },
@@ -329,7 +316,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'throughput',
       question: later`How many writes per second can my cluster handle?`,
-      wordings: later`how fast is Raft on my hardware | why are my writes so slow | how to improve Raft performance | is the leader a bottleneck | throughput benchmark ops/s QPS TPS | which optimizations make raft faster | how to reduce write latency | capacity planning | how many transactions can one group sustain | only a few hundred commits a second`,
       answer: later`That depends on the disks, the network and the leader’s CPU, so measure the real system. Batching many entries into one message and one disk write usually helps most, then pipelining, and then sharding.`,
       section: 'dissertation §10.2',
       related: [{ scenario: 'long-way' }, { scenario: 'shards' }],
@@ -337,7 +323,6 @@ export const OPERATIONS: Topic = {
     {
       id: 'follower-lags',
       question: later`Why does a follower stay behind in production?`,
-      wordings: later`replica lag keeps growing | one member never catches up and gets snapshot after snapshot | raft index differs between etcd members | Consul snapshot install loop, trailing logs | replication lag troubleshooting | one node’s applied index trails the rest | standby can’t keep up with the write rate | out of sync member`,
       answer: later`A follower lags if its disk or link is slower than the writes. If the leader deletes entries before the follower gets them, it needs a snapshot, perhaps again and again. Keeping more entries after each snapshot helps.`,
       section: 'paper §7',
       clip: {
@@ -363,21 +348,18 @@ export const OPERATIONS: Topic = {
     {
       id: 'cluster-id-mismatch',
       question: later`Why can’t a member join or rejoin my etcd or Consul cluster?`,
-      wordings: later`request cluster ID mismatch | member has already been bootstrapped | tocommit is out of range, was the raft log corrupted, truncated, or lost | rejecting vote request since node is not in configuration | node won’t rejoin after its IP address changed | peer connection refused, bad certificate | pod crash loops after its volume was deleted | failed to join raft cluster | leftover data directory of an old cluster`,
       answer: later`Often its data belongs to another cluster or was erased, or its address or certificate is wrong. The members’ logs say which: drop them on the page. A member that lost its data must be removed, and added as a new one.`,
       related: [{ tool: 'cluster-logs' }, { scenario: 'empty-server' }],
     },
     {
       id: 'applied-out-of-range',
       question: later`Why does a restart panic with “applied is out of range”?`,
-      wordings: later`applied(10) is out of range [prevApplied(0), committed(8)] | applied index is greater than the commit index after a reboot | how to set Config.Applied in etcd raft | state machine is ahead of the HardState`,
       answer: later`etcd’s library needs the applied index to lie between the start of its log and the saved commit index. So save the entries and the commit index before the data that results from them, and load the snapshot first at a restart.`,
       related: [{ scenario: 'on-disk' }],
     },
     {
       id: 'etcd-and-the-paper',
       question: later`How does etcd’s Raft differ from the paper?`,
-      wordings: later`does etcd implement Raft exactly as in Figure 2 | what do production implementations add to Raft | which optimizations do etcd and TiKV use | MsgHeartbeat vs MsgApp | etcd raft library differences | is etcd’s raft standard | textbook raft vs real code | where does etcd deviate from the thesis`,
       answer: later`etcd adds PreVote, CheckQuorum, ReadIndex and pipelining. Its heartbeats are messages of their own, it announces commits at once, and a membership change counts when it’s applied, not when it’s appended.`,
       clip: {
         run: runLedByN1(
@@ -400,14 +382,12 @@ export const OPERATIONS: Topic = {
     {
       id: 'cluster-backups',
       question: later`Do I still need backups if Raft replicates my data?`,
-      wordings: later`is replication a backup | how to back up and restore a whole etcd or Consul cluster | etcdctl snapshot save and restore | I deleted keys by mistake, can a replica bring them back | are three copies enough to protect my data | point-in-time recovery | consul snapshot save`,
       answer: later`Raft copies a mistaken delete to every server, and can’t survive the loss of all disks, so you still need backups. Save snapshots elsewhere, and restore the whole cluster from one of them, never a single member.`,
       related: [{ scenario: 'old-backup' }],
     },
     {
       id: 'large-entries',
       question: later`Can I store large values or files in Raft?`,
-      wordings: later`etcdserver: request is too large | what is the maximum size of a log entry | big writes cause leader elections | replicate blobs through the log | value size limit | max-request-bytes | put images or videos into the store | a command of 100 MB`,
       answer: later`Every entry goes to every server and onto its disk, and a large one holds up later entries, and heartbeats on the same connection. So systems limit the size, etcd to 1.5 MiB by default. Store large files elsewhere, and replicate a reference.`,
       related: [{ scenario: 'large-snapshot' }],
     },

@@ -9,7 +9,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'split-brain',
       question: later`How does Raft prevent split brain?`,
-      wordings: later`what if there are multiple leaders | can there be two leaders at the same time | two nodes both think they are master | can both sides of a partition accept writes | split-brain dual leader | what is split brain | how is consensus guaranteed with multiple leaders`,
       answer: later`Two servers can believe that they lead at the same time, in different terms. But only the newer one can commit new entries, because a commit needs a majority, and a majority has left the old term.`,
       section: 'paper §5.1',
       clip: {
@@ -40,7 +39,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'network-partition',
       question: later`What happens in a network partition?`,
-      wordings: later`how does raft handle a network split | a 5 node cluster splits into 3 and 2 | can the minority side elect its own leader | what if no partition has a majority | netsplit partition tolerance | what is a network partition | the leader and one follower are cut off from the other three`,
       answer: later`A side with a majority goes on, and elects a new leader if it needs one. Any other side can neither elect a leader nor commit. If no side has a majority, the whole cluster waits.`,
       section: 'paper §2',
       clip: {
@@ -60,7 +58,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'leader-in-minority',
       question: later`What happens to writes that reach a leader in the minority?`,
-      wordings: later`the leader is partitioned away and still accepts requests | are writes to an isolated leader lost | client is connected to the old leader during a partition | minority partition write`,
       answer: later`The leader appends them to its log but can’t commit them, so their clients get no success. If the majority elects a new leader, its entries replace them when the network heals. If not, they can still be committed.`,
       section: 'paper §5.3',
       clip: {
@@ -88,7 +85,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'partition-heals',
       question: later`What happens when a partition heals?`,
-      wordings: later`how does the old leader find out that it was replaced | after the network is back, which of the two leaders gives up | are the logs of both sides merged | stale leader rejoins, higher term, step down`,
       answer: later`Every message carries a term, so the old leader sees a higher one and becomes a follower. Logs aren’t merged: its entries that conflict with the new leader’s are replaced, and those were never committed.`,
       section: 'paper §5.1',
       clip: {
@@ -127,7 +123,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'old-leader-messages',
       question: later`Can a deposed leader still overwrite the followers’ logs?`,
-      wordings: later`delayed AppendEntries from the previous leader arrives | what stops a zombie leader from committing | how is an old leader fenced off | fencing stale leader term check | the old leader is still alive after a new one is elected | how does the old leader know to stop committing | how are old leaders neutralized`,
       answer: later`A server refuses every request from a term lower than its own. The old leader can still write to servers that haven’t heard of the new term, but they are a minority, so it can’t commit a new entry.`,
       section: 'paper §5.1',
       clip: {
@@ -147,14 +142,12 @@ export const PARTITIONS: Topic = {
     {
       id: 'old-leader-new-term',
       question: later`Why does my old leader send AppendEntries with the new term?`,
-      wordings: later`a follower sends heartbeats after stepping down | goroutine reads currentTerm after releasing the lock | two servers send AppendEntries in the same term | race between the role check and building the args | recheck state after unlocking the mutex`,
       answer: later`It probably checks its role, releases its lock, and reads currentTerm after it has stepped down. Followers accept that message, so it can overwrite committed entries. Check the role and build the whole message without releasing the lock.`,
       related: [{ tool: 'record' }],
     },
     {
       id: 'check-quorum',
       question: later`Should a leader step down when nobody answers its heartbeats?`,
-      wordings: later`isolated leader still thinks it is leader, is that a bug | what does CheckQuorum do | how does a leader know that it lost its majority | does a leader have a timeout | check quorum step down | what is CheckQuorum`,
       answer: later`Basic Raft lets such a leader stay, which is safe because it can’t commit. With CheckQuorum, it steps down after an election timeout without answers from a majority, so that its clients look for another leader.`,
       section: 'dissertation §6.2',
       clip: {
@@ -185,7 +178,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'returns-with-high-term',
       question: later`What happens when a cut-off follower returns with a high term?`,
-      wordings: later`candidate with a huge term disrupts the leader | partitioned node keeps incrementing its term and then rejoins | why does a reconnecting node make the leader step down | follower has a larger term than the leader and rejects AppendEntries | rejoin disruption term inflation`,
       answer: later`Its higher term makes the leader step down, so there’s a needless election. It can’t win if it lacks committed entries, and it catches up from the winner. PreVote prevents this disruption.`,
       section: 'dissertation §9.6',
       clip: {
@@ -211,7 +203,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'deaf-leader',
       question: later`What if the leader can send but not receive?`,
-      wordings: later`heartbeats arrive but the replies are lost | one-way network failure blocks all writes | cluster has a leader but commits nothing | asymmetric partition leader`,
       answer: later`The cluster is stuck: the leader can’t commit without replies, and its heartbeats keep the others from starting an election. With CheckQuorum, it steps down, and the others elect a new leader.`,
       section: 'dissertation §6.2',
       clip: {
@@ -236,7 +227,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'partial-partition',
       question: later`What if one follower can’t hear the leader, but can reach the others?`,
-      wordings: later`only the link between the leader and one follower is broken | a node can send but not receive and keeps starting elections | leadership flaps because of one bad link | partial network partition, asymmetric connectivity`,
       answer: later`It times out, and its higher term deposes a working leader, which can happen again and again. No committed entry is lost. With PreVote, servers that still hear the leader don’t support it, so the leader stays.`,
       section: 'dissertation §9.6',
       clip: {
@@ -273,7 +263,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'lost-messages',
       question: later`What if messages are lost, duplicated or reordered?`,
-      wordings: later`does raft need TCP or can it run over UDP | what if an AppendEntries or its ack is dropped | are raft RPCs idempotent | does raft assume a reliable network | packet loss retry delay`,
       answer: later`Raft stays correct and only gets slower. Servers send again what isn’t answered, a repeated request does no harm, and terms and the consistency check take care of late ones.`,
       section: 'paper §5.5',
       clip: {
@@ -302,7 +291,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'paused-leader',
       question: later`What if the leader freezes in a long pause and then goes on?`,
-      wordings: later`leader process was suspended and woke up again | can a garbage collection pause cause an election | leader hangs or its VM is frozen | stop-the-world GC pause`,
       answer: later`If the pause is longer than the election timeout, the others elect a new leader. The old one wakes up thinking that it leads, but can’t commit anything new, and steps down at the first message with a higher term.`,
       section: 'paper §5.1',
       clip: {
@@ -332,7 +320,6 @@ export const PARTITIONS: Topic = {
     {
       id: 'clocks',
       question: later`Does Raft need synchronised clocks?`,
-      wordings: later`what if the time on my servers differs | does clock skew break raft | does safety depend on timing | do I need NTP for raft | clock drift synchronized timestamps | why terms instead of physical time`,
       answer: later`Raft orders events by terms and indexes, and uses clocks only for timeouts. A wrong clock can cost time and a leader, but never a committed entry. Only extensions such as lease reads rely on clocks to be correct.`,
       section: 'paper §5.6',
       clip: {

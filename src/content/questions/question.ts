@@ -64,8 +64,6 @@ export interface Question {
   /** Links contain it, so it must never change or be reused. */
   readonly id: string;
   readonly question: Untranslated;
-  /** Other ways to ask, separated by ` | `. A translation lists its own. */
-  readonly wordings: Untranslated;
   /** One or two sentences that are true without the question. So they never begin with "Yes" or "No". */
   readonly answer: Untranslated;
   /** Where the answer is written down. It's left out if the papers don't treat the subject. */

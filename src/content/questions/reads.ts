@@ -10,7 +10,6 @@ export const READS: Topic = {
     {
       id: 'read-from-leader',
       question: later`Is it safe to read straight from the leader’s state machine?`,
-      wordings: later`can the leader return an old value | what is a stale read | a partitioned old leader still serves reads | why does a read need a quorum | why can’t the master just answer gets locally | stale read dirty read leader | how does raft prevent stale reads | is checking state == Leader enough for a Get | deposed master returns outdated data | what is VerifyLeader for | zombie leader answers queries`,
       answer: later`A leader may have been replaced without knowing it, and then its data is stale. So it must first have committed an entry of its own term, and a majority must confirm that it still leads, unless it holds a lease.`,
       section: 'dissertation §6.4',
       clip: {
@@ -36,7 +35,6 @@ export const READS: Topic = {
     {
       id: 'reads-in-the-log',
       question: later`Does every read have to be written to the log?`,
-      wordings: later`do gets need to go through consensus | how does raft handle read-only requests | how can I make reads faster | should a Get be a log entry | read path optimization | queries fill up my log | should Get call Start | bypass the log for lookups | avoid an fsync for each read`,
       answer: later`Putting a read into the log is the simplest safe way, but costs disk writes. With ReadIndex, one round of heartbeats confirms the leader instead, and many reads can share it.`,
       section: 'dissertation §6.4',
       clip: {
@@ -60,7 +58,6 @@ export const READS: Topic = {
     {
       id: 'followers-apply-reads',
       question: later`Do followers have to apply reads that are in the log?`,
-      wordings: later`should a replica execute a Get entry | can followers skip read-only commands | what does a follower do with the result of a query in its log`,
       answer: later`A follower stores the entry, and moves lastApplied past it. A read changes no data, so only the server that answers needs its result. But if sessions record reads, every server must record them.`,
       clip: {
         run: runLedByN1(
@@ -84,7 +81,6 @@ export const READS: Topic = {
     {
       id: 'how-read-index-works',
       question: later`How does ReadIndex work?`,
-      wordings: later`how are linearizable reads implemented | how does etcd serve a consistent read | what are the steps of a quorum read | why does the leader send heartbeats before a read | read index algorithm | what is ReadIndex | does the library support linearizable reads | how do I get a strongly consistent read | MsgReadIndex and ReadState | confirm leadership before a query | consistent get without appending an entry`,
       answer: later`The leader notes its commitIndex, once it has committed an entry of its own term. Then a majority confirms by heartbeats that it still leads. It answers when it has applied the log up to the noted index.`,
       section: 'dissertation §6.4',
       clip: {
@@ -115,7 +111,6 @@ export const READS: Topic = {
     {
       id: 'new-leader-reads',
       question: later`Why can’t a new leader answer reads at once?`,
-      wordings: later`stale read right after an election | why must the leader commit a no-op before serving reads | it has all committed entries, so why does it wait | ReadIndex fails just after a leader change | new leader read current term | Barrier after gaining leadership | freshly elected master has an old commitIndex | gets are postponed until the first commit`,
       answer: later`A new leader has every committed entry, but doesn’t know yet which ones are committed, so its data may be stale. It finds out by committing an entry of its own term.`,
       section: 'dissertation §6.4',
       clip: {
@@ -148,7 +143,6 @@ export const READS: Topic = {
     {
       id: 'follower-reads',
       question: later`Can followers serve linearizable reads?`,
-      wordings: later`can I send reads to a replica to take load off the leader | must all reads go to the master | how to scale reads in raft | consistent read from a secondary or a learner | follower read | how do I read a value on a follower | spread queries over all nodes | read from the nearest replica without stale data | offload gets to standbys`,
       answer: later`A follower can ask the leader for its commit index, which the leader confirms with a majority. The follower answers once it has applied that far, so it misses no write that finished before the read.`,
       section: 'dissertation §6.4',
       clip: {
@@ -181,7 +175,6 @@ export const READS: Topic = {
     {
       id: 'stale-follower',
       question: later`Why does a follower return an old value after my write?`,
-      wordings: later`I wrote to the leader but the replica doesn’t have it yet | how far behind can a follower be | what are serializable reads in etcd or stale mode in Consul | is a local read on any node ok | replication lag read after write | nodes give different values for one key | key not found right after I set it | reads go back in time when I switch servers`,
       answer: later`A write waits only for a majority, and followers apply it later than the leader. So a follower’s own data can be stale, without limit if it’s cut off. Read it directly only if old values are acceptable.`,
       section: 'dissertation §6.4',
       clip: {
@@ -205,7 +198,6 @@ export const READS: Topic = {
     {
       id: 'read-waits-for-apply',
       question: later`Why must a read wait until the read index is applied?`,
-      wordings: later`why wait for appliedIndex to reach readIndex | is committed not enough for a read | can I answer as soon as the heartbeats are acknowledged | reads are slow when apply lags behind | apply index wait read | lastApplied is below the read index | query overtakes the apply loop | when may I serve a ReadState`,
       answer: later`A committed entry changes a server’s data only when that server applies it. If it answers earlier, it can miss a write that another client has already been told is done.`,
       section: 'dissertation §6.4',
       clip: {
@@ -239,7 +231,6 @@ export const READS: Topic = {
     {
       id: 'which-heartbeats-confirm',
       question: later`Can an earlier heartbeat confirm a read?`,
-      wordings: later`why does ReadIndex need a fresh round of heartbeats | can I reuse the last heartbeat acks for a read | what is the context in etcd’s heartbeat for | delayed heartbeat response causes a stale read | read request id round | may a read join a round that is already under way | match acks to pending reads | sequence number in heartbeats for reads`,
       answer: later`Only replies to heartbeats that were sent after the read arrived can confirm it. An older reply says nothing about an election since then, so each round has a number that the replies repeat.`,
       section: 'dissertation §6.4',
       clip: {
@@ -273,7 +264,6 @@ export const READS: Topic = {
     {
       id: 'what-is-a-lease',
       question: later`What is a leader lease?`,
-      wordings: later`how do lease reads work | can the leader answer reads without a network round trip | how does TiKV do local reads | why does a lease need CheckQuorum | lease-based read | what is a lease | what is a leaseholder | skip the quorum check for a while | time-based read optimization`,
       answer: later`With leases, a server that gets a heartbeat elects nobody else for the shortest election timeout. So if a majority answers, the leader can serve reads alone for a little less than that time, counted from when it sent the heartbeat.`,
       section: 'dissertation §6.4.1',
       clip: {
@@ -299,7 +289,6 @@ export const READS: Topic = {
     {
       id: 'lease-or-read-index',
       question: later`Should I use ReadIndex or lease reads?`,
-      wordings: later`what is the difference between read index and lease read | which kind of linearizable read is safer | ReadOnlySafe vs ReadOnlyLeaseBased | Consul default vs consistent mode | ReadIndex lease tradeoff | which ReadOnlyOption should I pick | how much faster are lease reads | compare the latency of read modes`,
       answer: later`ReadIndex costs a round of heartbeats, but doesn’t depend on clocks. A lease answers at once, but is safe only if all clocks run about equally fast. Use ReadIndex unless it’s too slow.`,
       section: 'dissertation §6.4.1',
       chart: 'measure-reads',
@@ -308,7 +297,6 @@ export const READS: Topic = {
     {
       id: 'lease-and-clocks',
       question: later`Why do lease reads depend on clock drift?`,
-      wordings: later`is a leader lease safe if one clock runs slow | can a lease read return stale data | what if the VM is paused while it holds the lease | do leases need NTP or a monotonic clock | lease clock skew | long GC pause on the leaseholder | bounded drift assumption | system time jumps during a lease`,
       answer: later`The leader measures its lease on its own clock. If that clock is slow or stands still, the others can elect a new leader while the old one still answers reads, with stale values.`,
       section: 'dissertation §6.4.1',
       clip: {
@@ -334,7 +322,6 @@ export const READS: Topic = {
     {
       id: 'when-lease-starts',
       question: later`When does a lease begin, and how long may it last?`,
-      wordings: later`count the lease from sending the heartbeat or from the ack | must the lease be shorter than the election timeout | how is a leader lease renewed | how to choose the lease timeout | lease duration start time | when does the lease expire | formula for extending the lease | safety margin of a lease`,
       answer: later`It counts from when the leader sent the heartbeats that a majority answered, because the replies may be slow. It must be shorter than the shortest election timeout, with a margin for clock drift.`,
       section: 'dissertation §6.4.1',
       clip: {
@@ -369,7 +356,6 @@ export const READS: Topic = {
     {
       id: 'lease-and-transfer',
       question: later`What happens to a lease in a leadership transfer?`,
-      wordings: later`stale read after transferring the leader | does TimeoutNow break lease reads | can a new leader be elected before the old lease expires | transfer leader lease | revoke the lease before a handover | two leaseholders after move-leader | planned switchover with local reads`,
       answer: later`A transfer lets another server win at once, before the lease has run out. So the old leader must give up its lease before it asks that server to take over.`,
       section: 'dissertation §6.4.1',
       clip: {
@@ -403,7 +389,6 @@ export const READS: Topic = {
     {
       id: 'reads-without-majority',
       question: later`Can I still read when the majority is down?`,
-      wordings: later`why do reads fail without a quorum | can the minority side of a partition serve reads | is the cluster read-only after losing quorum | get hangs with only one node up | read availability no quorum | two of three are dead, can I get my data out | queries time out on the last survivor | degraded mode with stale reads`,
       answer: later`A linearizable read needs a majority, just like a write, once any lease has run out. Without one, a server can only offer its own data, which may be stale.`,
       section: 'dissertation §6.4',
       clip: {

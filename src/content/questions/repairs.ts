@@ -9,7 +9,6 @@ export const REPAIRS: Topic = {
     {
       id: 'consistency-check',
       question: later`What are prevLogIndex and prevLogTerm for?`,
-      wordings: later`how does the AppendEntries consistency check work | why does a follower reject AppendEntries | why is comparing the index not enough | previous log term mismatch, rejected MsgApp | prevLogIndex prevLogTerm check | what is prevLogIndex | AppendEntries returns false`,
       answer: later`They name the entry just before the new ones. A follower accepts the message only if it has an entry with that index and that term, so every success proves that its log matches the leader’s up to there.`,
       section: 'paper §5.3',
       clip: {
@@ -30,7 +29,6 @@ export const REPAIRS: Topic = {
     {
       id: 'log-matching',
       question: later`What is the Log Matching Property?`,
-      wordings: later`how does raft keep logs consistent | can two entries with the same index and term have different commands | why are all earlier entries identical if one entry matches | do index and term identify an entry uniquely | log matching induction proof | how is log consistency guaranteed across nodes`,
       answer: later`If two logs have an entry with the same index and term, they are equal up to that entry. A leader creates only one entry per index in its term, and followers accept entries only if the one before matches.`,
       section: 'paper §5.3',
       clip: {
@@ -51,7 +49,6 @@ export const REPAIRS: Topic = {
     {
       id: 'log-repair',
       question: later`What happens when a follower’s log conflicts with the leader’s?`,
-      wordings: later`how are inconsistent logs repaired | can log entries be overwritten or rolled back | follower has different entries at the same index | how does the leader fix diverged replicas | log conflict resolution | how are log inconsistencies fixed | how does a new leader bring the followers’ logs in line | follower has missing or extra entries`,
       answer: later`The leader goes back in its log to the last entry that both have, and sends everything after it. The follower deletes its conflicting entries and takes the leader’s. The deleted ones were never committed.`,
       section: 'paper §5.3',
       clip: {
@@ -88,7 +85,6 @@ export const REPAIRS: Topic = {
     {
       id: 'figure-7',
       question: later`How can a follower have more entries than its leader?`,
-      wordings: later`explain Figure 7 of the raft paper | how do logs become inconsistent in the first place | follower log is longer than the leader log | why does a follower have entries from a term that the leader lacks | extra entries figure 7 | how are the inconsistencies in Figure 7 fixed`,
       answer: later`Earlier leaders can append entries and crash before a majority has them, so a server without them can still be elected. The extra entries aren’t committed, and they stay until a new entry conflicts with them.`,
       section: 'paper §5.3',
       clip: {
@@ -116,7 +112,6 @@ export const REPAIRS: Topic = {
     {
       id: 'leader-append-only',
       question: later`Does a leader ever overwrite entries in its own log?`,
-      wordings: later`what is the leader append-only property | does the leader roll back an entry that fails to reach a majority | does a new leader discard its uncommitted entries | leader delete own log entries`,
       answer: later`A leader never overwrites or takes back its own entries, even if they reach no majority: it keeps sending them. They can be replaced only after it has become a follower.`,
       section: 'paper §5.3',
       clip: {
@@ -144,7 +139,6 @@ export const REPAIRS: Topic = {
     {
       id: 'check-heartbeats',
       question: later`Does a heartbeat need the consistency check, too?`,
-      wordings: later`can I just return success for an empty AppendEntries | should heartbeats be handled differently from normal AppendEntries | do heartbeats carry prevLogIndex | heartbeat skip log check`,
       answer: later`In the paper, a heartbeat is checked like any AppendEntries, because a success tells the leader that the logs match up to prevLogIndex. Without the check, the leader counts copies that don’t exist.`,
       section: 'paper §5.3',
       clip: {
@@ -164,7 +158,6 @@ export const REPAIRS: Topic = {
     {
       id: 'when-to-truncate',
       question: later`When may a follower truncate its log?`,
-      wordings: later`can I always delete everything after prevLogIndex | an old delayed AppendEntries removes newer entries | what if the follower already has the entries | duplicate AppendEntries truncation | on a conflict, can the follower roll its log back to the last committed index`,
       answer: later`A follower deletes entries only from the first real conflict on: the same index with a different term. If it cuts its log after every AppendEntries, a late message can delete entries that it has already confirmed.`,
       section: 'paper Figure 2',
       clip: {
@@ -196,7 +189,6 @@ export const REPAIRS: Topic = {
     {
       id: 'fast-backup',
       question: later`How can a leader find the matching entry faster?`,
-      wordings: later`decrementing nextIndex one at a time is too slow | how do conflictTerm and conflictIndex work | what are XTerm, XIndex and XLen | accelerated log backtracking | fast backup optimization`,
       answer: later`Going back by one costs a round trip per entry. So a follower can add a hint to its refusal: the conflicting term and its first index, or the length of its log. The leader then skips a whole term or gap.`,
       section: 'paper §5.3',
       clip: {

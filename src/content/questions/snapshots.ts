@@ -10,7 +10,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'what-is-a-snapshot',
       question: later`What is a snapshot, and why does Raft need it?`,
-      wordings: later`does the log grow forever | how does log compaction work | when can old log entries be deleted | raft log is filling my disk | how to trim or garbage collect the log | snapshot compaction checkpoint | what is log compaction | how does snapshotting work | replay takes ages at startup | keep the log bounded | memory grows with every command | purge old history`,
       answer: later`A snapshot is a copy of a server’s data after some applied entry. It replaces the log up to that entry, so the log doesn’t fill the disk, and a restart doesn’t have to apply it all again.`,
       section: 'paper §7',
       clip: {
@@ -42,7 +41,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'snapshot-contents',
       question: later`What does a snapshot contain?`,
-      wordings: later`what are lastIncludedIndex and lastIncludedTerm for | what is prevLogTerm when the previous entry was compacted | which metadata must be saved with the state | does the snapshot include the cluster configuration | snapshot metadata | what do I serialize in Snapshot | fields of SnapshotMeta | last log term when the log is empty after compaction`,
       answer: later`It contains the data, the client sessions, the list of members, and the index and term of the last entry that it covers. That index and term stand in for the deleted entry when logs are compared.`,
       section: 'dissertation §5.1',
       related: [{ scenario: 'snapshots' }, { bug: 'snapshot-forgotten' }, { failure: 'snapshot-too-large' }],
@@ -50,7 +48,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'who-takes-snapshots',
       question: later`Does only the leader take snapshots?`,
-      wordings: later`do followers compact their own logs | must all nodes snapshot at the same index | do snapshots need consensus | does snapshotting violate the strong leader principle | independent snapshots follower | replicas have different snapshot indexes | is compaction coordinated across the cluster | why doesn’t the leader send everybody its snapshot`,
       answer: later`Each server takes its own snapshots, whenever it likes. That needs no agreement, because a snapshot covers only entries that are already committed.`,
       section: 'paper §7',
       clip: {
@@ -76,7 +73,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'when-to-snapshot',
       question: later`How often should a server take a snapshot?`,
-      wordings: later`what triggers log compaction | how do I choose snapshot-count or the snapshot threshold | snapshot by size or by time | what is maxraftstate for | snapshot interval frequency | after how many entries should I compact | RaftStateSize is near the limit | snapshot policy | checkpointing too often`,
       answer: later`A simple rule is to take one when the log reaches a fixed size, well above that of a snapshot. Frequent snapshots waste disk bandwidth, and rare ones cost space and make restarts slow.`,
       section: 'dissertation §5.1.2',
       clip: {
@@ -101,7 +97,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'snapshot-uncommitted',
       question: later`Can a snapshot include entries that aren’t committed?`,
-      wordings: later`should I snapshot at commitIndex or lastApplied | up to which index may the log be compacted | can a snapshot be rolled back | is it safe to discard entries that are not applied yet | snapshot uncommitted applied index | may lastIncludedIndex exceed commitIndex | what happens to the pending tail when I compact | which index do I pass to Snapshot`,
       answer: later`A snapshot covers only entries that the server has applied, and those are all committed. Later entries stay in the log, because uncommitted ones may be overwritten, and a snapshot can’t be undone.`,
       section: 'paper §7',
       clip: {
@@ -127,7 +122,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'when-install-snapshot',
       question: later`When does a leader send a snapshot in place of entries?`,
-      wordings: later`how does a node catch up after the log was compacted | what is the InstallSnapshot RPC for | follower is too far behind and the entries are gone | nextIndex is before the start of the log | how does a new node get the existing data | InstallSnapshot lagging follower | what is InstallSnapshot | can a joining node start from the leader’s snapshot instead of the whole log | ErrCompacted while replicating | nextIndex <= lastIncludedIndex | node was offline for days | MsgSnap full resync`,
       answer: later`The leader sends its snapshot when it has already deleted the next entry that a follower needs. The follower takes its data from the snapshot, and then gets the later entries as usual.`,
       section: 'paper §7',
       clip: {
@@ -161,7 +155,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'log-after-install',
       question: later`What happens to a follower’s log when it installs a snapshot?`,
-      wordings: later`should InstallSnapshot discard the entire log | why retain the entries following the snapshot | snapshot describes a prefix of my log | step 6 of Figure 13 | keep suffix truncate after snapshot | acknowledged entries vanish after InstallSnapshot | clear or trim the log on receiving a snapshot | my log is longer than the snapshot I received`,
       answer: later`If the log has the snapshot’s last entry, with the same index and term, the entries after it stay: the follower may have confirmed them. Otherwise the follower discards its whole log.`,
       section: 'paper §7',
       clip: {
@@ -194,7 +187,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'outdated-snapshot',
       question: later`What should a follower do with an outdated snapshot?`,
-      wordings: later`InstallSnapshot arrives late or twice | snapshot is older than my commitIndex | can a snapshot move the state machine backwards | lastApplied goes back after installing a snapshot | stale duplicate snapshot | ErrSnapOutOfDate | what is CondInstallSnapshot for | snapshots arrive in the wrong order | ignored snapshot`,
       answer: later`A follower doesn’t install a snapshot that covers no more than it has already committed. Messages can be late or repeated, and installing it would take its data back in time.`,
       clip: {
         run: runLedByN1(
@@ -220,7 +212,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'restart-with-snapshot',
       question: later`How does a server with a snapshot restart?`,
-      wordings: later`what are commitIndex and lastApplied after loading a snapshot | data is missing after a reboot with a compacted log | restore from snapshot, then replay the log | index out of range after restart with snapshots | load snapshot startup | ReadSnapshot in Make | when is FSM Restore called | store is empty after a reboot | recover from a checkpoint`,
       answer: later`It loads the snapshot into its state machine, and sets lastApplied and commitIndex to the snapshot’s last index. Then it applies the later entries when it learns that they’re committed. Without the snapshot, the deleted entries’ data would be missing.`,
       section: 'dissertation §3.8',
       clip: {
@@ -247,7 +238,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'large-snapshots',
       question: later`How is a large snapshot sent?`,
-      wordings: later`why is InstallSnapshot split into chunks | what are offset and done for | follower times out and starts an election during the snapshot transfer | sending gigabytes of state blocks heartbeats | big snapshot chunk streaming | bandwidth cost of InstallSnapshot | throttle the snapshot transfer | snapshot exceeds the gRPC message size | resume an interrupted snapshot transfer | InstallSnapshot times out`,
       answer: later`The leader sends it in parts, in order. Each part is a sign of life that resets the follower’s election timer. Sent as a whole, a snapshot can hold up the heartbeats and cause an election.`,
       section: 'paper Figure 13',
       related: [{ scenario: 'large-snapshot' }, { bug: 'parts-go-on' }],
@@ -255,7 +245,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'entries-kept-after-snapshot',
       question: later`Why do servers keep some entries after a snapshot?`,
-      wordings: later`what are TrailingLogs or SnapshotCatchUpEntries for | a slightly lagging follower gets a full snapshot | must the leader wait for all followers before it compacts | follower is stuck in a loop of snapshot installs | log retention trailing logs | why isn’t the log cut right at the snapshot index | short outage triggers a full state transfer | compaction overhead setting`,
       answer: later`A leader may compact without waiting for anybody, but then a follower that lacks one deleted entry needs the whole snapshot. If the newest entries stay in the log, a follower that is a little behind gets only those.`,
       clip: {
         run: runLedByN1(
@@ -288,7 +277,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'snapshot-in-background',
       question: later`Does taking a snapshot block the server?`,
-      wordings: later`how does copy-on-write make snapshots cheaper | should I fork to write a snapshot in the background | can writes continue while snapshotting | latency spikes during a snapshot | concurrent snapshot copy-on-write fork | writing a snapshot takes longer than the election timeout | asynchronous snapshot | must I hold the lock while serializing the state | does Persist run in parallel with Apply`,
       answer: later`It needn’t: with copy-on-write, the server writes a frozen view of its data while it goes on applying entries. That view comes from fork or from immutable data structures, and costs extra memory.`,
       section: 'dissertation §5.1.1',
       related: [{ scenario: 'snapshots' }],
@@ -296,7 +284,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'incremental-snapshots',
       question: later`Can snapshots be incremental?`,
-      wordings: later`write only what changed since the last snapshot | delta snapshot | use RocksDB or an LSM tree for compaction | log cleaning instead of snapshots`,
       answer: later`A state machine can save only what has changed, for example in an LSM tree. It must record the index, term and members that its files cover, and still be able to send its whole state to a follower.`,
       section: 'dissertation §5.3',
       related: [{ scenario: 'large-snapshot' }],
@@ -304,14 +291,12 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'snapshot-as-large-as-log',
       question: later`Does a snapshot help if the data is as large as the log?`,
-      wordings: later`every write inserts a new key, is compaction useless | snapshot is no smaller than the entries it replaces | append-only state machine | how much space does a snapshot save`,
       answer: later`A snapshot saves most where entries overwrite or delete each other’s data. If each adds new data, it saves little space. But loading it can still be faster than applying every entry again.`,
       related: [{ scenario: 'snapshots' }],
     },
     {
       id: 'crash-during-snapshot',
       question: later`What if a server crashes while it saves a snapshot?`,
-      wordings: later`save the snapshot first or truncate the log first | half written snapshot file | must snapshot and raft state be stored atomically | why write to a temp file and rename | snapshot crash atomic | power cut in the middle of compaction | why SaveStateAndSnapshot saves both | gap between the snapshot and the first log entry`,
       answer: later`A server deletes entries only after the snapshot is completely on disk, for example by writing a temporary file, syncing it and renaming it. If it crashes before that, it still has the old snapshot and the log.`,
       section: 'dissertation §5.1.3',
       related: [{ bug: 'snapshot-forgotten' }],
@@ -319,7 +304,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'trigger-a-snapshot',
       question: later`Can I trigger a snapshot by hand?`,
-      wordings: later`how to force a snapshot or a compaction manually | API to take a snapshot on demand | can a follower ask the leader for a snapshot | who calls snapshot, the application or raft | compact right now | user-initiated checkpoint | take a snapshot before shutting down`,
       answer: later`A server may take a snapshot of what it has applied at any time, so many libraries have a call for it, such as Snapshot in hashicorp/raft. In the paper, a follower can’t ask for one: the leader sends it when it has deleted entries that the follower needs.`,
       section: 'paper §7',
       related: [{ scenario: 'snapshots' }],
@@ -327,7 +311,6 @@ export const SNAPSHOTS: Topic = {
     {
       id: 'disk-space',
       question: later`Why isn’t disk space freed after a snapshot?`,
-      wordings: later`log files are still large after compaction | raft.db or the WAL directory keeps growing | how to reclaim storage | disk usage doesn’t shrink, old snapshots pile up | BoltDB file never gets smaller | old WAL segments aren’t purged | data directory is huge`,
       answer: later`Raft only allows the covered entries to be deleted; the storage decides when the space is free. Implementations often keep some entries and older snapshots, delete only whole files, or reuse a database’s pages without shrinking its file.`,
     },
   ],

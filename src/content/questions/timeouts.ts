@@ -9,7 +9,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'split-vote',
       question: later`What happens if no candidate gets a majority?`,
-      wordings: later`what is a split vote | two candidates get the same number of votes | what if two nodes time out and start an election at the same time | how are ties broken | election tie draw | nobody is elected | an election fails with no winner | several candidates at once | how can an election end with no one elected | everybody votes for itself`,
       answer: later`The term ends without a leader, which is called a split vote. Each server waits for a random timeout, and the first to finish starts an election in the next term.`,
       section: 'paper §5.2',
       clip: {
@@ -41,7 +40,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'random-timeouts',
       question: later`Why are election timeouts random?`,
-      wordings: later`why randomize the election timer | what if all nodes use the same fixed timeout | how does raft avoid repeated split votes | should I pick a new random timeout each time | randomized timeout jitter`,
       answer: later`With equal timeouts, servers could start their elections together and split the votes again and again. With a new random timeout for each election, one is usually first, and wins before the others start.`,
       section: 'paper §5.2',
       chart: 'measure-randomness',
@@ -50,7 +48,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'choose-timeouts',
       question: later`How long should the election timeout and the heartbeat interval be?`,
-      wordings: later`what is the election timeout | why 150 to 300 ms | difference between heartbeat timeout and election timeout | what if the election timeout is too long | broadcastTime MTBF timing requirement | why must the heartbeat interval be shorter than the election timeout | how often are heartbeats sent | how to choose the right election timeout`,
       answer: later`Make the election timeout at least ten round trips with their disk writes, and several heartbeats long. A longer one delays the next leader after a crash. The paper recommends 150 to 300 ms (§9.3).`,
       section: 'paper §5.6',
       chart: 'measure-timeout',
@@ -59,7 +56,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'timeout-too-short',
       question: later`What goes wrong if the election timeout is too short?`,
-      wordings: later`my nodes keep timing out before anybody wins | term keeps increasing but no leader is elected | network latency is higher than the election timeout | nodes stuck in candidate state, election timeout reached | election timeout too small`,
       answer: later`Servers give up before the votes or heartbeats arrive, so they start one election after another and no leader lasts. Clients have to wait, but no committed entry is at risk.`,
       section: 'paper §5.6',
       clip: {
@@ -80,7 +76,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'timer-reset',
       question: later`When should a server reset its election timer?`,
-      wordings: later`do I reset the timeout when I reject a vote | should every RPC restart the election timer | a node with an old log keeps the others from becoming candidate | reset timer on granting a vote | election timer reset livelock`,
       answer: later`A server resets its timer when it gets AppendEntries or a part of a snapshot from the current leader, grants a vote, or starts an election. If refused candidates reset it too, one with an old log can keep the others from ever running.`,
       section: 'paper Figure 2',
       clip: {
@@ -113,7 +108,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'prevote',
       question: later`What is PreVote for?`,
-      wordings: later`how does pre-vote work | how do I stop a flaky node from forcing elections | what is a pre-candidate | should I enable prevote | prevote phase term inflation`,
       answer: later`With PreVote, a server raises its term only if a majority would vote for it, and servers that still hear a leader say no. So one that was cut off doesn’t depose a healthy leader when it returns.`,
       section: 'dissertation §9.6',
       clip: {
@@ -150,7 +144,6 @@ export const TIMEOUTS: Topic = {
     {
       id: 'leader-stickiness',
       question: later`Why do followers ignore vote requests while they hear from a leader?`,
-      wordings: later`why is my RequestVote rejected although my term is higher | rejecting vote request since we have a leader | ignored MsgVote, lease is not expired | leader stickiness disregard RequestVote`,
       answer: later`This extra rule keeps a removed server from deposing a leader that works; against a returning member, you need PreVote too. Followers vote again after the shortest election timeout without a leader, or if the leader hands over.`,
       section: 'dissertation §4.2.3',
       clip: {

@@ -9,21 +9,18 @@ export const TOOLS: Topic = {
     {
       id: 'debug-my-lab',
       question: later`How do I debug my Raft for MIT’s labs?`,
-      wordings: later`my 6.824 or 6.5840 lab fails and I can’t find the bug | too many DPrintf logs to read | visualize a run of my own Go implementation | stuck on lab 2A 2B 2C 2D or 3A 3B 3C 3D | raft debugging tool`,
       answer: later`Run “raft-playground record” in the folder of the lab’s tests, without changing your code. It stops at the first broken rule or failed test, and opens the page there, with the likely cause if it finds one.`,
       related: [{ tool: 'record' }, { tool: 'lab-tests' }],
     },
     {
       id: 'figure-8-unreliable-fails',
       question: later`Why does my TestFigure8Unreliable fail?`,
-      wordings: later`TestFigure8Unreliable2C failed to reach agreement | TestFigure8Unreliable3C fails sometimes | Figure 8 (unreliable) test times out | can’t pass lab 2C or 3C | TestUnreliableChurn fails`,
       answer: later`Once the network heals, this test gives long, conflicting logs ten seconds to agree. Common causes are backing up one entry at a time, acting on outdated replies, and restarting the election timer at the wrong moments.`,
       related: [{ failure: 'no-agreement' }, { bug: 'one-step-back' }, { bug: 'stale-acks' }, { tool: 'record' }],
     },
     {
       id: 'test-backup-fails',
       question: later`Why does my TestBackup fail or take so long?`,
-      wordings: later`TestBackup2B failed to reach agreement | TestBackup3B is slow | leader backs up quickly over incorrect follower logs | test took longer than 120 seconds`,
       answer: later`This test leaves followers with about 50 wrong entries. A leader that goes back one entry per heartbeat needs seconds for that. Retry at once after a refusal, and skip a whole term at a time.`,
       section: 'paper §5.3',
       clip: {
@@ -64,14 +61,12 @@ export const TOOLS: Topic = {
     {
       id: 'failed-to-reach-agreement',
       question: later`What does “failed to reach agreement” mean?`,
-      wordings: later`one(100) failed to reach agreement | TestBasicAgree, TestFailAgree or TestRejoin fails | only 2 decided for index 1; wanted 3 | my entries are never committed or applied in lab 2B or 3B | TestPersist fails after a restart`,
       answer: later`The test gave a leader a command, and too few servers applied it in time. Find the first stage that is stuck: election, replication, commit, or sending on applyCh. “raft-playground record” looks for it.`,
       related: [{ failure: 'no-agreement' }, { tool: 'record' }],
     },
     {
       id: 'election-test-fails',
       question: later`Why does my Raft fail the election tests?`,
-      wordings: later`expected one leader, got none | TestInitialElection, TestReElection or TestManyElections fails | warning: term changed even though there were no failures | term has 2 leaders in lab 2A or 3A | expected no leader, but one claims to be leader`,
       answer: later`If there’s no stable leader, check that timeouts are drawn afresh, votes are requested in parallel, and a winner sends heartbeats at once. If there are two in a term, check that servers vote once per term and ignore old replies.`,
       section: 'paper §5.2',
       related: [
@@ -85,14 +80,12 @@ export const TOOLS: Topic = {
     {
       id: 'apply-out-of-order',
       question: later`What causes “apply out of order”?`,
-      wordings: later`apply error: server apply out of order, expected index | TestSnapshotBasic or TestSnapshotInstall fails in lab 2D or 3D | entries are sent on applyCh twice or with a gap | snapshot and log entries race on the apply channel | snapshot decode error`,
       answer: later`A server sent an entry on applyCh that doesn’t follow the one before. Let a single goroutine send both entries and snapshots, move lastApplied up with each snapshot, also after a restart, and ignore snapshots that are behind it.`,
       related: [{ failure: 'out-of-order' }, { failure: 'bad-snapshot' }, { bug: 'stale-install' }, { tool: 'record' }],
     },
     {
       id: 'apply-error',
       question: later`Why does the tester say that servers committed different values?`,
-      wordings: later`apply error: commit index, server has another command | committed values do not match | TestFigure8 fails with an apply error | committed but no majority | got index 2 but expected 1`,
       answer: later`Two servers applied different commands at one index. Check the log comparison in votes, that followers delete entries only on a conflict, that leaders count copies only for their own term, and that state is saved before each reply.`,
       section: 'paper §5.4',
       related: [
@@ -106,21 +99,18 @@ export const TOOLS: Topic = {
     {
       id: 'lab-deadlock',
       question: later`Why does my lab test hang or deadlock?`,
-      wordings: later`panic: test timed out after 10m0s | all goroutines are asleep | can I hold the mutex while sending an RPC | applyCh blocks when the service calls Snapshot | WARNING: DATA RACE in my Raft | locking advice goroutine stuck`,
       answer: later`A common cause is a lock that is held during an RPC or while sending on applyCh, or one that an early return never releases. Copy what you need, unlock, send, and check the term and role again after you lock.`,
       related: [{ failure: 'hang' }, { failure: 'data-race' }, { failure: 'not-stopped' }, { tool: 'record' }],
     },
     {
       id: 'flaky-lab-test',
       question: later`How do I reproduce a test that fails only sometimes?`,
-      wordings: later`my Raft test fails once in 100 runs | passes locally but fails on Gradescope | how to run the lab tests a thousand times | how do I know that my fix worked | flaky intermittent failure`,
       answer: later`“raft-playground record” runs the lab’s tests on virtual time with one seed after the other, and prints the command that repeats a failed run. --keep-going counts all failures, and after an edit --recheck says whether they are gone.`,
       related: [{ tool: 'record' }],
     },
     {
       id: 'too-many-rpcs',
       question: later`Why does the tester say “too many RPCs”?`,
-      wordings: later`TestCount fails: RPC counts aren’t too high | too many RPCs for 1 second of idleness | TestRPCBytes: too many RPC bytes | too many RPCs to elect initial leader`,
       answer: later`Usually heartbeats are too frequent, a loop retries without a pause, or entries are sent again although the follower has them. Send at most ten heartbeats a second, and only the entries from nextIndex on.`,
       related: [
         { failure: 'rpcs-when-idle' },
@@ -133,14 +123,12 @@ export const TOOLS: Topic = {
     {
       id: 'kv-lab-too-slow',
       question: later`Why does my key/value lab say “Operations completed too slowly”?`,
-      wordings: later`TestSpeed3A or TestSpeed4B fails | each operation takes a whole heartbeat interval | should Start send AppendEntries immediately | kvraft ops complete fast enough`,
       answer: later`The test wants at least three operations per heartbeat interval of 100 ms. Send new entries as soon as Start is called, wake the applier at each commit, and let the client remember the leader.`,
       related: [{ failure: 'too-slow' }, { failure: 'not-completed' }, { tool: 'record' }],
     },
     {
       id: 'kv-lab-not-linearizable',
       question: later`Why does my key/value lab say “history is not linearizable”?`,
-      wordings: later`Porcupine fails my kvraft or shardkv | get wrong value, missing element or duplicate element in Append result | kvraft fails with unreliable network and restarts | lab 3A 4B wrong value`,
       answer: later`Common causes are a read answered from memory, a retry that is applied twice, a reply for another command at the same index, and a snapshot without the clients’ request numbers.`,
       section: 'paper §8',
       clip: {
@@ -167,7 +155,6 @@ export const TOOLS: Topic = {
     {
       id: 'lab-snapshot-errors',
       question: later`Why does my lab panic or say “logs were not trimmed” once I add snapshots?`,
-      wordings: later`panic: runtime error: index out of range after log compaction | Log size too large | maxraftstate exceeded | negative slice index with lastIncludedIndex | server using too much memory`,
       answer: later`After a snapshot, an entry’s index is no longer its place in the slice: convert it in one function, and handle indexes before the snapshot. Every server must take snapshots, cut its log, and save the shorter log.`,
       related: [
         { failure: 'panic' },
@@ -180,28 +167,24 @@ export const TOOLS: Topic = {
     {
       id: 'learn-raft',
       question: later`What is the best way to learn Raft?`,
-      wordings: later`where do I start as a beginner | interactive Raft tutorial or visualization | the paper is hard to follow, is there an animation | how to prepare for Raft interview questions | Raft course simulator demo`,
       answer: later`Start with the lessons: they show one idea at a time in a running cluster, and each chapter ends with a test. Then read section 5 of the paper, and write Raft’s rules yourself in the exercises.`,
       related: [{ tool: 'lessons' }, { tool: 'exercises' }, { tool: 'play' }],
     },
     {
       id: 'implement-raft',
       question: later`How do I implement Raft myself?`,
-      wordings: later`write Raft from scratch step by step | starter code in Python, JavaScript or Go | in which order should I build the parts | coding exercises for Raft | build my own Raft`,
       answer: later`Follow Figure 2 of the paper to the letter: elections first, then replication and commits, and snapshots last. The exercises let you write one rule at a time, and “raft-playground new” gives you a starter in Go, JavaScript or Python.`,
       related: [{ tool: 'exercises' }, { tool: 'any-language' }],
     },
     {
       id: 'test-my-raft',
       question: later`How do I test a Raft that I wrote in another language?`,
-      wordings: later`test my Rust, Java, C++ or Python implementation | Jepsen or Maelstrom for my own Raft | fault injection and linearizability checker | how do I know that my implementation is correct | Raft test suite`,
       answer: later`“raft-playground run” starts your program as a cluster, sends it requests while the network fails, and checks the run. Your program reads and writes lines of JSON, as for Maelstrom’s lin-kv workload.`,
       related: [{ tool: 'any-language' }, { tool: 'record' }],
     },
     {
       id: 'common-mistakes',
       question: later`Which mistakes do Raft implementations often make?`,
-      wordings: later`common Raft bugs and pitfalls | what breaks if I leave out a rule | can the computer find a counterexample | model checking or fuzzing Raft | tricky corner cases`,
       answer: later`Typical mistakes are acting on outdated replies, truncating the log without a conflict, committing an earlier term’s entry by counting, and replying before saving. You can switch on each in the playground, and search for a run that goes wrong.`,
       related: [
         { tool: 'find-bugs' },
@@ -215,49 +198,42 @@ export const TOOLS: Topic = {
     {
       id: 'exam-logs',
       question: later`How do I check an exam question that shows the servers’ logs?`,
-      wordings: later`given these logs, which servers could be elected | is this log configuration possible in Raft | which of these entries are safe or could be overwritten | practice quiz with log diagrams | draw logs exam | could these logs occur in raft`,
       answer: later`Type or paste the terms of each log into Draw logs. It says whether Raft can get there, who can win the next election, and what can become of each entry, with a replay for everything that can happen.`,
       related: [{ tool: 'drawn-logs' }, { scenario: 'figure-7' }],
     },
     {
       id: 'try-a-what-if',
       question: later`How can I try out a failure of my own?`,
-      wordings: later`simulate a crash or a network partition | reproduce a what-if situation step by step | script a scenario and share it as a link | Raft sandbox to experiment with`,
       answer: later`In Play, you crash servers, split the network and drop single messages, and can rewind at any time. Or write the steps as a scenario. Share gives you a link to exactly that moment.`,
       related: [{ tool: 'play' }, { tool: 'write-scenario' }],
     },
     {
       id: 'set-homework',
       question: later`How do I set homework on Raft?`,
-      wordings: later`assignment for my distributed systems course | give students a quiz or exercises | how do students hand in their work | I teach a class and need a problem set | homework`,
       answer: later`Give your students a link to a lesson, or name a chapter’s test or some exercises. At the end, each student chooses Hand in and sends you one small file. Nobody needs an account.`,
       related: [{ tool: 'homework' }, { tool: 'grade' }, { tool: 'write-lesson' }],
     },
     {
       id: 'grade-homework',
       question: later`How do I grade my students’ homework?`,
-      wordings: later`mark the submissions of a whole class | autograder for Raft assignments | export scores as CSV | which questions did most students get wrong | grading`,
       answer: later`Drop the folder of handed-in files on the page, or run “raft-playground grade”. It replays each student’s work and gives you a table, also as CSV. Use it for practice, not for exams: a determined student can read the answers.`,
       related: [{ tool: 'grade' }, { tool: 'homework' }],
     },
     {
       id: 'write-a-lesson',
       question: later`How do I write a lesson of my own?`,
-      wordings: later`make an interactive tutorial for my students | add my own questions and goals | lesson editor | create custom teaching material`,
       answer: later`Choose Write a lesson in the menu, and edit the text beside a live preview: commands, stops, questions and goals. For a single question about your own run, choose Ask what happens next in Share.`,
       related: [{ tool: 'write-lesson' }, { tool: 'homework' }],
     },
     {
       id: 'present-raft',
       question: later`How do I show Raft in a lecture or on slides?`,
-      wordings: later`presentation mode for a projector | export a picture or video for PowerPoint | live demo for a talk, full screen | use it offline in a classroom | slides diagram animation`,
       answer: later`Shift+F shows any lesson or run large enough for a lecture hall. Share saves a moment as a picture, the last moments as a video, or a lesson as one HTML file that needs no network.`,
       related: [{ tool: 'present' }, { tool: 'embed' }],
     },
     {
       id: 'embed-a-run',
       question: later`How do I put a Raft animation into my own page?`,
-      wordings: later`embed the simulation in a blog post | iframe for my course website | interactive widget in documentation | embed code`,
       answer: later`Share copies the code of an iframe for the lesson or moment that you see. Or write ?embed before the # of any link to one. Your page can control the frame with messages.`,
       related: [{ tool: 'embed' }],
     },

@@ -1,8 +1,11 @@
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LONG } from '../../../../scripts/suites.ts';
 import { findQuestion, QUESTIONS } from '../../../content/questions/questions.ts';
 import { ACTION_WORDINGS } from '../../../faq/actionWordings.ts';
-import { loadFaq } from '../../../faq/faq.ts';
+import { allEntries } from '../../../faq/entries.ts';
+import { type Faq, loadFaq } from '../../../faq/faq.ts';
+import WORDINGS from '../../../faq/questionWordings/en.json' with { type: 'json' };
 import { SETTING_WORDINGS } from '../../../faq/settingWordings.ts';
 import { TOOLS } from '../../../faq/tools.ts';
 import { BUG_IDS, DEFAULT_SETUP } from '../../../model/scenario/setup.ts';
@@ -115,8 +118,8 @@ describe('the search', () => {
   });
 
   it.each([
-    ['lying disk', 'question slow-disk-elections'],
-    ['what if a disk lies about a write', 'question when-to-fsync'],
+    ['lying disk', 'question without-fsync'],
+    ['what if a disk lies about a write', 'question without-fsync'],
     ['is the no-op a hack', 'question no-op'],
   ])('doesn’t take "%s" for a Byzantine fault', (typed, id) => {
     expect(results(typed)[0]?.id).toBe(id);
@@ -147,6 +150,54 @@ describe('the search', () => {
     );
   });
 
+  it('changes only the heading of a good match that isn’t sure', () => {
+    const typedTexts = fc.subarray(['append', 'get', 'log', 'entry', 'leader', 'crash', 'snapshot', 'old'], {
+      minLength: 1,
+    });
+    const withLabel = (isSure: boolean): Faq => ({
+      ask: (...given) => ({ ...faq.ask(...given), hasGoodMatch: true, isSure }),
+    });
+    fc.assert(
+      fc.property(typedTexts, (words) => {
+        const [sure, unsure] = [true, false].map((isSure) =>
+          resultsFor(words.join(' '), english, DEFAULT_SETUP, withLabel(isSure)),
+        );
+        if (typeof sure !== 'object' || typeof unsure !== 'object') return void expect(unsure).toBe(sure);
+        // The list shows the lines of one heading together.
+        const shown = [...Map.groupBy(unsure, ({ group }) => group).values()].flat();
+        expect(shown.map(({ id }) => id)).toEqual(sure.map(({ id }) => id));
+      }),
+      { seed: 1, numRuns: 40, examples: [[['append', 'log', 'entry']]] },
+    );
+    expect(results('append log entry')[0]).toMatchObject({
+      id: 'question append-entries-fields',
+      group: 'Closest questions',
+    });
+  });
+
+  it('lets no further question come first for a wording of a tool, guide, action or setting', LONG, () => {
+    const wordings = [
+      ...allEntries()
+        .filter(({ kind }) => kind === 'tool' || kind === 'guide')
+        .map((entry) => entry.wordings ?? ''),
+      ...english.entries
+        .map(({ id }) => ACTION_WORDINGS[id] ?? SETTING_WORDINGS[id])
+        .filter((text) => text !== undefined)
+        .map((text) => t(text)),
+    ].flatMap((text) => text.split(' | '));
+    const lost = wordings.filter((typed) => {
+      const found = resultsFor(typed, english, DEFAULT_SETUP, faq);
+      return typeof found !== 'string' && found[0]?.entry?.kind === 'question';
+    });
+    const known =
+      `try it out | exercises | build my own Raft | are these logs possible | lesson editor | teach a class | slides
+      | my lab test fails sometimes | Maelstrom | kill a follower | restart a server | isolate a follower
+      | transfer leadership by hand | shrink the cluster | promote this learner | add a witness | force a snapshot by hand
+      | see nextIndex and matchIndex | I can’t follow or keep up | reset | skip a check | use three servers
+      | decrement nextIndex by one | enable PreVote`.split(/\s+\| /);
+    expect(lost.filter((typed) => !known.includes(typed))).toEqual([]);
+  });
+
   it('puts each bug first for its title', LONG, () => {
     expect(BUG_IDS.map((bug) => results(t(BUG_TEXTS[bug].title))[0]?.entry?.id)).toEqual(BUG_IDS);
   });
@@ -173,9 +224,10 @@ describe('a syntax error', () => {
     'n1 has a longer log',
     'crash n1 之后',
     '没有这个',
-    ...QUESTIONS.flatMap(({ question, wordings }) => [t(question), ...t(wordings).split(' | ')]).filter((one) =>
-      /\b[ncw]\d|[<>=]|^(until|put|get|append) /i.test(one),
-    ),
+    ...QUESTIONS.flatMap(({ id, question }) => [
+      t(question),
+      ...WORDINGS[id as keyof typeof WORDINGS].split(' | '),
+    ]).filter((one) => /\b[ncw]\d|[<>=]|^(until|put|get|append) /i.test(one)),
   ])('is not given for "%s"', (typed) => expect(commandMistake(typed, DEFAULT_SETUP)).toBeNull());
 });
 

@@ -58,16 +58,16 @@ export function resultsFor(typed: string, items: PaletteItems, setup: Setup, faq
   const request = mayBeSearch(typed, setup) ? typedCommand(typed, setup) : [];
   if (faq === null) return [...direct, ...request];
   const offered: readonly Result[] = [...items.actions, ...items.settings];
-  const { entries, isSure } = faq.ask(typed, items.entries);
+  const { entries, hasGoodMatch, isSure } = faq.ask(typed, items.entries);
   const ranked = entries.map(
     (entry) =>
       offered.find(({ id }) => id === entry.id && ['action', 'setting'].includes(entry.kind)) ?? resultOfEntry(entry),
   );
   const mentioned = mentioning(typed, items);
-  const found = isSure
+  const found = hasGoodMatch
     ? [...ranked.slice(0, 1), ...request, ...ranked.slice(1), ...without(mentioned, ranked)]
     : [...request, ...mentioned, ...asClosest(without(ranked, [...direct, ...mentioned]))];
-  return [
+  const results = [
     ...new Set([
       ...direct,
       // The best results keep their places even if they can't run now, and say why.
@@ -77,4 +77,7 @@ export function resultsFor(typed: string, items: PaletteItems, setup: Setup, faq
       ...found,
     ]),
   ];
+  if (isSure || !hasGoodMatch) return results;
+  // A good match that isn't sure keeps its place. The list joins the lines of a heading, so all later ones get it too.
+  return [...direct, ...asClosest(results.slice(direct.length))];
 }
