@@ -265,7 +265,12 @@ const BESIDE_CHROMIUM: Checks = {
     expect(row.filter((colour) => colour !== row.at(-1)).length / row.length).toBeGreaterThan(0.9);
   },
 
-  async 'typed words reach the text or nothing, after dialogs, Esc and Shift+Tab'({ driver, open, click, sees }) {
+  async 'typed words reach the text or nothing, after dialogs, Esc, Shift+Tab and Ctrl+K'({
+    driver,
+    open,
+    click,
+    sees,
+  }) {
     const look = () =>
       driver.evaluate(() => {
         const host = document.querySelector('.code-editor');
@@ -294,7 +299,7 @@ const BESIDE_CHROMIUM: Checks = {
     await expectWords('await', true);
 
     await driver.press('Escape');
-    await expectWords('timber', false);
+    await expectWords('timber /F = 1', false);
     await driver.press('Shift+Tab');
     await expectWords('bit', true);
 
@@ -303,6 +308,17 @@ const BESIDE_CHROMIUM: Checks = {
     await sees('dialog[open]', 'Breakpoints');
     await driver.press('Escape');
     await expectWords('twice', false);
+
+    // The button has the focus, and some browsers press it when Space comes up. The search still gets its keys.
+    await driver.type(' ');
+    expect(await driver.evaluate(() => document.querySelector(':popover-open') === null, null)).toBe(true);
+    await sees('.notice', 'Click the text to type');
+    await driver.press('Control+k');
+    await sees('.palette', 'Understand');
+    await driver.type('split brain');
+    await sees('[role=option]', 'split brain');
+    await driver.press('Escape');
+    await expect.poll(() => driver.evaluate(() => document.querySelector('.palette') === null, null)).toBe(true);
 
     // Until something is typed, Shift+Tab passes through the text, and doesn't change its indentation.
     await click('.code-editor');

@@ -14,7 +14,7 @@ export interface Driver {
   evaluate<A, R>(inPage: (argument: A) => R | Promise<R>, argument: A): Promise<R>;
   clickAt(x: number, y: number): Promise<void>;
   type(text: string): Promise<void>;
-  press(key: 'Escape' | 'Shift+Tab'): Promise<void>;
+  press(key: 'Escape' | 'Shift+Tab' | 'Control+k'): Promise<void>;
   /** The page as a PNG, in base64. */
   screenshot(): Promise<string>;
   close(): Promise<void>;

@@ -33,9 +33,10 @@ export async function startWithPuppeteer(name: 'chrome' | 'firefox', executableP
     type: (text) => page.keyboard.type(text),
     async press(key) {
       if (key === 'Escape') return page.keyboard.press(key);
-      await page.keyboard.down('Shift');
-      await page.keyboard.press('Tab');
-      await page.keyboard.up('Shift');
+      const [modifier, other] = key === 'Shift+Tab' ? (['Shift', 'Tab'] as const) : (['Control', 'k'] as const);
+      await page.keyboard.down(modifier);
+      await page.keyboard.press(other);
+      await page.keyboard.up(modifier);
     },
     screenshot: () => page.screenshot({ encoding: 'base64' }),
     close: () => browser.close(),

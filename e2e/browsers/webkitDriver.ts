@@ -85,7 +85,7 @@ async function startSession(address: string, binary: string): Promise<Send> {
 }
 
 /** WebDriver's characters for keys. */
-const KEY_CODES = { Escape: ['\uE00C'], 'Shift+Tab': ['\uE008', '\uE004'] };
+const KEY_CODES = { Escape: ['\uE00C'], 'Shift+Tab': ['\uE008', '\uE004'], 'Control+k': ['\uE009', 'k'] };
 
 function driverOn(send: Send, stop: () => Promise<void>): Driver {
   const act = (source: object) => send<void>('POST', '/actions', { actions: [source] });

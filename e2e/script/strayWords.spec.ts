@@ -1,6 +1,7 @@
-// Words that are typed after a menu or a dialog go into the editor's text, or nowhere.
+// A line that is typed after a menu or a dialog goes into the editor's text, or nowhere.
 import type { Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
+import { rand } from '../../src/engine/base/rand.ts';
 import { layers, textOf, typingHint, wholeText } from '../support/editorText.ts';
 import { momentAfter } from '../support/engine.ts';
 import { expect, type Playground, test } from '../support/fixtures.ts';
@@ -9,8 +10,8 @@ import { expect, type Playground, test } from '../support/fixtures.ts';
 const SCRIPT = 'raft 1\nnodes 3\nbug vote-twice on n3\nawait leader\ncall c1 put x 1\n';
 const LINK = momentAfter(SCRIPT, 'leader').link;
 
-/** Has every letter that is a shortcut, but for K. Its two spaces play and pause. */
-const WORDS = 'await new leaderbcfghjmpsuxRXP';
+/** Has every letter and sign that is a shortcut, and the digits and signs that aren't. */
+const LINE = '# Follower await New leader bcfghjkmpsuxRXP = 2 + 3 - 1 ? 4.\n';
 
 type Act = (playground: Playground, page: Page) => Promise<unknown>;
 
@@ -137,24 +138,54 @@ async function listWaysToClose(page: Page, { confirm }: Route, backgrounds: stri
   };
 }
 
-async function expectWords(page: Page, areInText: boolean): Promise<void> {
+/** `keyboard.type` doesn't hold Shift for a capital, as people do. */
+async function typeLine(page: Page, line: string): Promise<void> {
+  for (const key of line) await (/[A-Z]/.test(key) ? page.keyboard.press(`Shift+Key${key}`) : page.keyboard.type(key));
+}
+
+/** Returns what a shortcut could change. A command would show in the script's text, below `by hand`. */
+const describePage = async (page: Page) => ({
+  text: await wholeText(page),
+  layers: await layers(page).count(),
+  hasTopBar: await page.locator('.topbar').isVisible(),
+  playback: await page
+    .locator('[aria-label="Playback controls"] button, .scrubber')
+    .evaluateAll((controls) =>
+      controls.map((control) => [control.ariaLabel, control.textContent, Reflect.get(control, 'value')]),
+    ),
+});
+
+async function expectLine(page: Page, isInText: boolean, line = LINE): Promise<void> {
   await expect(layers(page)).toHaveCount(0);
-  if (areInText) await expect(textOf(page)).toBeFocused();
-  const before = await wholeText(page);
-  await page.keyboard.type(WORDS);
-  if (!areInText) await expect(typingHint(page)).toHaveCount(1);
-  await expect(layers(page)).toHaveCount(0);
-  const after = await wholeText(page);
-  expect(after.includes(WORDS)).toBe(areInText);
-  // A command would show in the script's text, below `by hand`.
-  expect(after.replace(WORDS, '')).toBe(before);
-  if (areInText) for (const _ of WORDS) await page.keyboard.press('Backspace');
+  if (isInText) await expect(textOf(page)).toBeFocused();
+  // An earlier edit may still be on its way to the run.
+  let before = await describePage(page);
+  if (!isInText)
+    await expect(async () => {
+      const earlier = before;
+      await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+      before = await describePage(page);
+      expect(before).toEqual(earlier);
+      await expect(page.locator('.script-verdict[aria-busy=true]')).toHaveCount(0);
+    }).toPass({ timeout: 20_000 });
+  await typeLine(page, line);
+  if (!isInText) {
+    await expect(typingHint(page)).toBeInViewport();
+    return expect(await describePage(page)).toEqual(before);
+  }
+  expect(await wholeText(page)).toContain(line);
+  await expect(typingHint(page)).toHaveCount(0);
+  while ((await wholeText(page)).length > before.text.length) await page.keyboard.press('Backspace');
+  expect(await wholeText(page)).toBe(before.text);
 }
 
 for (const [editor, { open, backgrounds, routes }] of Object.entries(EDITORS)) {
   const all = Object.entries(routes);
   for (const [name, route] of byBreadth({ sample: editor === 'script' ? all.slice(0, 4) : [], full: all }))
-    test(`after ${name}, the ${editor} gets all words or none, and the run gets none`, async ({ playground, page }) => {
+    test(`after ${name}, the ${editor} gets all of a line or none, and the run gets none`, async ({
+      playground,
+      page,
+    }) => {
       await playground.open(LINK);
       await open(playground, page);
       async function openLayer(): Promise<void> {
@@ -177,7 +208,7 @@ for (const [editor, { open, backgrounds, routes }] of Object.entries(EDITORS)) {
         await test.step(way, async () => {
           if (i > 0) await openLayer();
           await close(playground, page);
-          await expectWords(page, route.returns);
+          await expectLine(page, route.returns);
         });
     });
 }
@@ -190,16 +221,147 @@ test('a second Esc leads to the picture, where only a server’s menu has letter
   await expect(page.getByRole('listbox')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
-  await expectWords(page, false);
+  await expectLine(page, false);
   await textOf(page).focus();
   for (const _ of 'wai') await page.keyboard.press('Backspace');
 
   await playground.node('n2').click();
-  await expectWords(page, false);
+  await expectLine(page, false);
   await expect(page.locator('[title$="  X"]')).toHaveCount(0);
   await playground.node('n2').click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: /^Crash$/ })).toHaveAttribute('aria-keyshortcuts', 'x');
   await expect(page.getByRole('menu')).toBeFocused();
   await page.keyboard.press('x');
   await playground.hasByHand('crash n2');
+});
+
+async function openScript(playground: Playground): Promise<void> {
+  await playground.open(LINK);
+  await playground.show('Script');
+  await textOf(playground.page).press('ControlOrMeta+End');
+}
+
+test('a whole line does nothing after a step, a dialog or a click on a message', async ({ playground, page }) => {
+  await openScript(playground);
+  const step = async () => {
+    const before = await playground.step();
+    await playground.transport('One step forward').click();
+    await playground.atStep(before + 1);
+  };
+  const afterBugs = (close: () => Promise<unknown>) => async () => {
+    await button(page, 'Add a bug').click();
+    await expect(layers(page).and(page.locator(':focus-within'))).toBeVisible();
+    await close();
+  };
+  const random = (seed: number) => {
+    const keys = [...'abfknrtxFKNRX019#.,=+-?/  \n'];
+    return `i${Array.from({ length: 30 }, (_, i) => keys[rand(seed, 'key', i) % keys.length]).join('')}`;
+  };
+  const cases: [start: () => Promise<unknown>, line: string][] = [
+    [step, 'note Look at Figure 8'],
+    [afterBugs(() => page.locator('dialog[open] .dialog-head button').click()), '# Follower crashes'],
+    [step, 'put x 1'],
+    [step, 'put x = 1'],
+    [step, '3 Nodes'],
+    [afterBugs(() => page.keyboard.press('Escape')), 'wait 1s\nheal\n'],
+    ...[1, 2, 3].map((seed): [typeof step, string] => [step, random(seed)]),
+    [() => page.locator('.ring [data-message]').first().click({ force: true }), 'heal\n'],
+  ];
+  for (const [start, line] of cases)
+    await test.step(line, async () => {
+      await textOf(page).click();
+      await expect(typingHint(page)).toHaveCount(0);
+      await start();
+      await expectLine(page, false, line);
+    });
+  const before = await describePage(page);
+  for (const key of ['Backspace', 'Delete']) await page.keyboard.press(key);
+  expect(await describePage(page)).toEqual(before);
+});
+
+test('anything but typing ends the hint, and works as usual', async ({ playground, page }) => {
+  await openScript(playground);
+  const { keyboard } = page;
+  async function showHint(): Promise<void> {
+    await textOf(page).focus();
+    await keyboard.press('Escape');
+    await keyboard.type('t');
+    await expect(typingHint(page)).toContainText('Esc');
+  }
+  const send = (init: { key: string; ctrlKey?: boolean; altKey?: boolean; keyCode?: number }) =>
+    page.evaluate(
+      (init) =>
+        document.activeElement?.dispatchEvent(
+          new KeyboardEvent('keydown', { ...init, bubbles: true, cancelable: true }),
+        ),
+      init,
+    );
+
+  await test.step('a screen reader hears it once, and modifiers, AltGr, accents and an input method keep it', async () => {
+    await showHint();
+    const heard = page.locator('.announcer > *', { hasText: 'Click the text to type' });
+    await expect(heard).toHaveCount(1);
+    const notice = await typingHint(page).elementHandle();
+    const before = await describePage(page);
+    for (const key of ['Shift', 'Control', 'Alt', 'Meta', 'CapsLock', 'AltGraph']) await keyboard.press(key);
+    await send({ key: '.', ctrlKey: true, altKey: true });
+    await send({ key: '+', altKey: true });
+    await send({ key: 'Dead' });
+    await send({ key: 'Process', keyCode: 229 });
+    await typeLine(page, 'imeout n1\n');
+    // An announcement stays as long as other notices do. So this outlasts their timer, too.
+    await expect(heard).toHaveCount(0);
+    expect(await notice?.evaluate(({ isConnected }) => isConnected)).toBe(true);
+    expect(await describePage(page)).toEqual(before);
+  });
+
+  for (const key of ['ArrowRight', 'F9'])
+    await test.step(key, async () => {
+      await showHint();
+      const step = await playground.step();
+      await keyboard.press(key);
+      await playground.atStep(step + 1);
+      await expect(typingHint(page)).toHaveCount(0);
+    });
+
+  await test.step('Esc, and then a shortcut', async () => {
+    await showHint();
+    await keyboard.press('Escape');
+    await keyboard.press('?');
+    await expect(page.getByRole('dialog', { name: 'Help' })).toContainText('until you click or press Esc');
+    await keyboard.press('Escape');
+  });
+
+  await test.step('Shift+Tab and a move of the focus lead to the text', async () => {
+    for (const lead of [() => keyboard.press('Shift+Tab'), () => textOf(page).focus()]) {
+      await showHint();
+      await lead();
+      await expectLine(page, true);
+    }
+  });
+
+  await test.step('Ctrl+K', async () => {
+    await showHint();
+    await keyboard.press('ControlOrMeta+k');
+    await keyboard.type('split brain');
+    await expect(page.getByRole('combobox', { name: 'Ask about Raft' })).toHaveValue('split brain');
+    await keyboard.press('Escape');
+    await expect(layers(page)).toHaveCount(0);
+  });
+
+  await test.step('a click hits the control that the hint has moved', async () => {
+    await showHint();
+    await button(page, 'What you can write').click({ delay: 100 });
+    await expect(button(page, 'What you can write')).toHaveAttribute('aria-expanded', 'true');
+    await expect(typingHint(page)).toHaveCount(0);
+    await button(page, 'What you can write').click();
+  });
+
+  await test.step('without an editor in sight, the keys are back', async () => {
+    await showHint();
+    await page.locator('[data-editor]').evaluate(({ style }) => style.setProperty('display', 'none'));
+    await keyboard.press('?');
+    await expect(page.getByRole('dialog', { name: 'Help' })).toBeVisible();
+    await expect(typingHint(page)).toHaveCount(0);
+  });
 });

@@ -1,4 +1,4 @@
-// An editor's text gets keys only while it has the focus. Beside it, letters do nothing, and other keys work.
+// An editor's text gets keys only while it has the focus. Beside it, letters do nothing, and other shortcuts work.
 import type { Locator, Page } from '@playwright/test';
 import { byBreadth } from '../../scripts/suites.ts';
 import { rand } from '../../src/engine/base/rand.ts';
@@ -26,8 +26,9 @@ async function expectTyping(page: Page): Promise<void> {
   for (const _ of ' #i t') await page.keyboard.press('Backspace');
 }
 
-/** Presses the help's shortcut, and closes the help. */
+/** Ends the typing hint, presses the help's shortcut, and closes the help. */
 async function expectShortcut(page: Page): Promise<void> {
+  if ((await typingHint(page).count()) > 0) await page.keyboard.press('Escape');
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: 'Help' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -267,9 +268,8 @@ for (const { name, seed } of byBreadth({ sample: ALL_WALKS.slice(0, 1), full: AL
       } else {
         // A pressed tool's own command may still be on its way. No tool times a server out, as T would.
         await test.step(where, () => expectNothingButHint(page, /itb|timeout/g));
-        // Enter would open the menu again.
-        for (const key of ['Q', ' ', 'Q', 'Backspace', ' ', pressed.opens ? 'Q' : 'Enter', 'Q'])
-          await page.keyboard.press(key);
+        for (const key of ['Q', ' ', 'Q', 'Backspace', ' ', 'Enter', 'Q']) await page.keyboard.press(key);
+        await expect(layers(page), where).toHaveCount(0);
         expect((await wholeText(page)).split('Q').length, where).toBe(before.split('Q').length);
       }
     }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parse } from '../scenario/parse.ts';
 import { loadFullTranslation } from '../translations/loadFullTranslation.ts';
 import { withTranslation } from '../translations/translate.ts';
-import { adviceOn } from '../wording/scenario/advice.ts';
+import { adviceOn, splitExamples } from '../wording/scenario/advice.ts';
 import { listExamples } from '../wording/scenario/reference.ts';
 import { findExamples } from './scriptExamples.ts';
 
@@ -57,4 +57,13 @@ it('shows at most three examples for any words, the same in each language, and n
   });
   await fc.assert(property, { numRuns: 100 });
   expect(shown).toBeGreaterThan(100);
+});
+
+it('lets the editor set each example apart from its explanation, in every language', async () => {
+  const split = () => splitExamples(adviceFor('slow disk leader 2s')?.message ?? '');
+  expect(split().text).toMatch(/Similar examples:$/);
+  expect(split().examples[0]).toEqual({ code: 'disk followers 5..10', explanation: 'a slow disk: ms for each write' });
+  const chinese = withTranslation(await loadFullTranslation('zh-Hans'), split).examples;
+  expect(chinese.map(({ code }) => code)).toEqual(split().examples.map(({ code }) => code));
+  expect(chinese[0]?.explanation).toMatch(/磁盘/);
 });

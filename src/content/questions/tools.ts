@@ -228,7 +228,7 @@ export const TOOLS: Topic = {
     {
       id: 'present-raft',
       question: later`How do I show Raft in a lecture or on slides?`,
-      answer: later`Shift+F shows any lesson or run large enough for a lecture hall. Share saves a moment as a picture, the last moments as a video, or a lesson as one HTML file that needs no network.`,
+      answer: later`Presentation mode (Shift+F) shows any lesson or run large enough for a lecture hall. Share saves a moment as a picture, the last moments as a video, or a lesson as one HTML file that needs no network.`,
       related: [{ tool: 'present' }, { tool: 'embed' }],
     },
     {

@@ -10,15 +10,20 @@ import { focusSource } from '../browser/focusSource.ts';
 import { isComposing } from '../browser/isComposing.ts';
 import { isUsable, releaseFocus } from '../browser/keepFocus.ts';
 import { movesFocusSideways } from '../lessons/sideArrows.ts';
-import { notify } from '../session/notices.ts';
 import { selectArea, selectIsRunVisible } from '../store/selectors.ts';
 import { pageStore } from '../store/store.ts';
 import { type Action, runAction } from './action.ts';
-import { isTextLetter } from './characterKeys.ts';
 import { cancelMenuOfUsedKey } from './menuKey.ts';
 import { bufferForWidget, isBufferingForWidget, takeBufferedKeys } from './pendingKeys.ts';
 import { ACTIONS, actionOfKey } from './registry.ts';
-import { shortcutText } from './shortcutText.ts';
+import {
+  endTypingHint,
+  findTypingHint,
+  isModifier,
+  isTypingKey,
+  showTypingHint,
+  typesCharacter,
+} from './typingHint.ts';
 
 /** Elements that handle keys themselves while they have the focus. */
 const TEXT_INPUTS =
@@ -81,15 +86,33 @@ function isOnlyForPage(press: KeyboardEvent): boolean {
 function noteEditorInSight(): void {
   const isEditorInSight = [...document.querySelectorAll('[data-editor]')].some(isUsable);
   if (isEditorInSight !== pageStore.getState().isEditorInSight) pageStore.setState({ isEditorInSight });
+  if (!isEditorInSight) endTypingHint();
 }
 
-/** Shows a hint for a letter that is typed beside an editor's text. */
-function explainStrayLetter(press: KeyboardEvent): void {
-  const key = (press.shiftKey ? 'Shift+' : '') + press.key.toLowerCase();
-  const isStray = pageStore.getState().isEditorInSight && isTextLetter(key) && !press.ctrlKey && !press.metaKey;
-  if (!isStray || !isForPage(press)) return;
-  const detail = t`To act, use the buttons or ${shortcutText('$mod+k')}.`;
-  notify(pageStore, { tone: 'info', title: t`Click the text to type`, detail, action: null, outlastsEdits: true });
+/** Whether a key is pressed beside an editor's text, and not in a field, a menu or a dialog, which may still be loading. */
+function isBesideText(press: KeyboardEvent): boolean {
+  const { isEditorInSight, dialog } = pageStore.getState();
+  const target = targetOf(press);
+  const hasOwnKeys = target instanceof Element && target.closest(`${TEXT_INPUTS}, ${OWN_KEYS}, [popover]`) !== null;
+  return isEditorInSight && dialog === null && !isBufferingForWidget() && !hasOwnKeys;
+}
+
+/** While the typing hint shows, cancels a key that types, and returns true. Other keys end the hint, but for modifiers. */
+function swallowStrayKey(press: KeyboardEvent): boolean {
+  if (!findTypingHint() || isModifier(press)) return false;
+  noteEditorInSight();
+  if (!isTypingKey(press) || !isBesideText(press)) {
+    endTypingHint();
+    return false;
+  }
+  press.preventDefault();
+  press.stopImmediatePropagation();
+  return true;
+}
+
+/** A press of the pointer waits for its click, which would miss its target if the hint's room went to the panel earlier. */
+function endHintAtFocus(): void {
+  if (focusSource() !== 'pointer') endTypingHint();
 }
 
 /** The chain of actions that wait for the engine; null if no action is waiting. */
@@ -120,11 +143,14 @@ function runByKey(action: Action, isRepeated: boolean): boolean {
 export default function Keys(): null {
   useEffect(() => cancelMenuOfUsedKey(), []);
   useEffect(() => {
+    /** The latest press that was an action's key, whether or not the action could run. */
+    let shortcut: KeyboardEvent | null = null;
     const bindings: Record<string, (press: KeyboardEvent) => void> = {};
     for (const key of ACTIONS.flatMap(({ keys = [] }) => keys)) {
       bindings[key] = (event) => {
         const state = pageStore.getState();
         const action = actionOfKey(key, state);
+        if (action) shortcut = event;
         if (!action || (action.group !== 'page' && state.isLoadingJob)) return;
         const isCombination = key.startsWith('$mod');
         if (isCombination ? isComposing(event) : !isForPage(event)) return;
@@ -146,7 +172,9 @@ export default function Keys(): null {
     const handle = (press: KeyboardEvent): void => {
       noteEditorInSight();
       runShortcut(press);
-      explainStrayLetter(press);
+      if (press === shortcut || press.defaultPrevented || !typesCharacter(press) || !isBesideText(press)) return;
+      press.preventDefault(); // Firefox would open its search for some signs.
+      showTypingHint();
     };
     const handleAlone = (press: KeyboardEvent) => {
       if (!isOnlyForPage(press)) return;
@@ -154,12 +182,17 @@ export default function Keys(): null {
       press.preventDefault();
       press.stopPropagation();
     };
+    const listening = new AbortController();
+    const { signal } = listening;
     // Starts handling keys once a run has loaded, beginning with the keys buffered since the page appeared.
     const begin = () => {
-      for (const press of takeBufferedKeys()) if (!bufferForWidget(press)) handle(press);
-      addEventListener('keydown', handleAlone, true);
-      addEventListener('keydown', handle);
-      for (const type of ['pointerover', 'focusin']) addEventListener(type, noteEditorInSight);
+      for (const press of takeBufferedKeys()) if (!bufferForWidget(press) && !swallowStrayKey(press)) handle(press);
+      addEventListener('keydown', swallowStrayKey, { capture: true, signal });
+      addEventListener('keydown', handleAlone, { capture: true, signal });
+      addEventListener('keydown', handle, { signal });
+      addEventListener('click', endTypingHint, { capture: true, signal });
+      addEventListener('focusin', endHintAtFocus, { signal });
+      for (const type of ['pointerover', 'focusin']) addEventListener(type, noteEditorInSight, { signal });
     };
     const stop = pageStore.subscribe(
       (state) => state.world !== null || state.fault !== null || !selectIsRunVisible(state),
@@ -168,9 +201,7 @@ export default function Keys(): null {
     );
     return () => {
       stop();
-      for (const type of ['pointerover', 'focusin']) removeEventListener(type, noteEditorInSight);
-      removeEventListener('keydown', handleAlone, true);
-      removeEventListener('keydown', handle);
+      listening.abort();
     };
   }, []);
   return null;

@@ -5,8 +5,7 @@ import type { PageState } from '../store/store.ts';
 export const isCharacterKey = (key: string): boolean => /^(Shift\+)?(.|NumpadAdd|NumpadSubtract)$/.test(key);
 
 /** Whether a key is a letter that is off beside an editor, where it may be meant for the text. */
-export const isTextLetter = (key: string): boolean =>
-  /^(Shift\+)?\p{L}$/u.test(key) && !['k', 'Shift+n', 'Shift+f'].includes(key);
+const isTextLetter = (key: string): boolean => /^(Shift\+)?\p{L}$/u.test(key) && key !== 'k';
 
 export const isKeyOn = (key: string, { hasCharacterKeys, isEditorInSight }: PageState): boolean =>
   (hasCharacterKeys || !isCharacterKey(key)) && !(isEditorInSight && isTextLetter(key));

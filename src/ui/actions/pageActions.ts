@@ -271,7 +271,7 @@ const CHARACTER_KEYS_ACTION: Action = {
     notify(store, {
       tone: 'info',
       title: hasCharacterKeys ? t`Single-key shortcuts are off` : t`Single-key shortcuts are on`,
-      detail: t`This applies to letters and signs. Space, Enter and the arrow keys always work.`,
+      detail: t`This applies to letters and signs. Space, Enter and the arrow keys work either way.`,
       action: null,
     });
   },

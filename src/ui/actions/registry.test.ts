@@ -23,11 +23,11 @@ describe('the registry', () => {
     }
   });
 
-  it('turns the letters off beside an editor, but for K, Shift+N and Shift+F, and no other key', () => {
+  it('turns the letters off beside an editor, but for K, and no other key', () => {
     const keys = [...new Set(ACTIONS.flatMap((action) => action.keys ?? []))].filter((key) => actionOfKey(key, PLAY));
     const letters = keys.filter((key) => /^(Shift\+)?[a-z]$/i.test(key));
     const off = keys.filter((key) => !actionOfKey(key, { ...PLAY, isEditorInSight: true }));
-    expect(letters.filter((key) => !off.includes(key)).toSorted()).toEqual(['Shift+f', 'Shift+n', 'k']);
+    expect(letters.filter((key) => !off.includes(key))).toEqual(['k']);
     expect(off.filter((key) => !letters.includes(key))).toEqual([]);
   });
 

@@ -18,6 +18,8 @@ export interface Advice {
 /** Trying out corrections takes a while in a long text, so only the first errors get one. */
 const CHARACTERS_TO_CORRECT = 50_000;
 
+const EXAMPLE_START = '\n  ';
+
 /** Returns the lines of the quick reference that fit a refused line. */
 export type FindExamples = (line: string) => readonly string[];
 
@@ -81,7 +83,16 @@ function examplesText(error: ScenarioError, line: string, findExamples?: FindExa
   // If only the accepted words fit, as in an unfinished `crash`, the list of what may follow says more.
   if (syntaxErrorHint(error) && findExamples?.(line.slice(error.column - 1)).length === 0) return null;
   const examples = findExamples?.(line) ?? [];
-  return examples.length === 0 ? null : [t`Similar examples:`, ...examples].join('\n  ');
+  return examples.length === 0 ? null : [t`Similar examples:`, ...examples].join(EXAMPLE_START);
+}
+
+/** Takes a message apart into its sentences, and the line and explanation of each of its examples. */
+export function splitExamples(message: string): { text: string; examples: { code: string; explanation: string }[] } {
+  const [text = '', ...lines] = message.split(EXAMPLE_START);
+  const examples = lines
+    .map((line) => line.split('  # '))
+    .map(([code = '', explanation = '']) => ({ code, explanation }));
+  return { text, examples };
 }
 
 export function correctionText({ label, movedTo }: Correction): string {

@@ -74,7 +74,7 @@ export default function Help() {
               <span>{t`Use single-key shortcuts, such as K and ?`}</span>
             </label>
             {pageStore.getState().isEditorInSight && (
-              <p>{t`More letters are shortcuts while no editor is in sight.`}</p>
+              <p>{t`While an editor is in sight, K is the only letter that is a shortcut. After a character that isn’t one, typing outside the text does nothing until you click or press Esc.`}</p>
             )}
           </section>
           {[...keysIn(pageStore.getState())].map(([group, rows]) => (

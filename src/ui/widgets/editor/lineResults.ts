@@ -10,7 +10,7 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import { t } from '../../../translations/translate.ts';
-import { correctionText } from '../../../wording/scenario/advice.ts';
+import { correctionText, splitExamples } from '../../../wording/scenario/advice.ts';
 import { count } from '../../../wording/text/richText.ts';
 import type { LineMark, LineNote } from '../../script/marks.ts';
 import { sharedEnds } from '../../script/textChanges.ts';
@@ -53,11 +53,16 @@ class NoteWidget extends WidgetType {
   }
 
   toDOM(view: EditorView): HTMLElement {
-    const { text, tone, correction } = this.note;
+    const { tone, correction } = this.note;
+    const { text, examples } = splitExamples(this.note.text);
     const note = document.createElement('div');
     note.className = 'line-note';
     note.dataset.tone = tone;
     note.appendChild(document.createElement('div')).textContent = text;
+    for (const { code, explanation } of examples) {
+      const line = Object.assign(document.createElement('code'), { textContent: code, translate: false });
+      note.appendChild(document.createElement('p')).append(line, ' ', explanation);
+    }
     if (!correction) return note;
     const button = note.appendChild(document.createElement('button'));
     button.textContent = correctionText(correction);
@@ -169,6 +174,19 @@ const theme = EditorView.theme({
     whiteSpace: 'normal',
   },
   '.line-note div': { whiteSpace: 'pre-wrap' },
+  // An explanation follows its example, or goes below it. Whatever wraps is indented, so each example begins at the margin.
+  '.line-note p': {
+    margin: 'var(--space-1) 0 0',
+    paddingLeft: 'var(--space-3)',
+    textIndent: 'calc(-1 * var(--space-3))',
+    color: 'var(--text-muted)',
+  },
+  '.line-note code': {
+    marginRight: 'var(--space-2)',
+    color: 'var(--text)',
+    font: 'inherit',
+    fontFamily: 'var(--font-code)',
+  },
   '.line-note button': {
     minHeight: '1.75rem',
     marginTop: 'var(--space-1)',
