@@ -2,7 +2,6 @@
 // The package's command: `raft-playground scenario FILE`. In the repository, `npm run -s scenario -- FILE` does the same.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import nodeModule from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { oldNodeMessage } from './nodeVersion.js';
 import { TOOLS, TOOLS_BY_PURPOSE } from './tools.js';
@@ -48,8 +47,6 @@ async function run(tool, words) {
   // src/cli/shell/program.ts reads both.
   process.env.RAFT_PLAYGROUND_COMMAND = COMMAND;
   process.argv = [process.argv[0], file, ...words];
-  // Keeps compiled code in the temporary folder for the next start. If Node can't write there, it goes on without.
-  nodeModule.enableCompileCache();
   await import(pathToFileURL(file).href);
 }
 

@@ -98,13 +98,11 @@ function checkTools(): void {
   writeFileSync(join(folder, 'bad.raft'), 'raft 1\nnodes 3\nexpect leader\n');
   expect(run('scenario', 'good.raft')).toMatchObject(said(0, /^ok +good\.raft/));
   expect(run('scenario', 'bad.raft')).toMatchObject(said(1, /^FAILED +bad\.raft/));
-  // Node's compile cache is in the temporary folder. Not even root can write below a file.
-  for (const TMPDIR of [scratch, join(folder, 'good.raft')]) {
-    const options = { cwd: folder, env: { ...env, TMPDIR, TEMP: TMPDIR }, encoding: 'utf8' } as const;
-    const ran = spawnSync(process.execPath, [BIN, 'scenario', 'good.raft'], options);
-    expect(ran).toMatchObject({ ...said(0, /^ok/), stderr: '' });
-  }
-  expect(readdirSync(join(scratch, 'node-compile-cache'), { recursive: true }).length).toBeGreaterThan(1);
+  // Another user can own a compile cache in the temporary folder, so the CLI must not use one.
+  const temporary = mkdtempSync(join(scratch, 'temporary-'));
+  const options = { cwd: folder, env: { ...env, TMPDIR: temporary, TEMP: temporary }, encoding: 'utf8' } as const;
+  expect(spawnSync(process.execPath, [BIN, 'scenario', 'good.raft'], options)).toMatchObject(said(0, /^ok/));
+  expect(readdirSync(temporary)).toEqual([]);
   expect(run('trace', RECORDING)).toMatchObject(said(1, /^FAIL/));
   expect(run('trace', RECORDING, '--lang', 'zh')).toMatchObject(said(1, /^FAIL.*最先违反的规则/s));
   expect(run('trace', RECORDING, '--lang', 'zh', '--json').stdout).toBe(run('trace', RECORDING, '--json').stdout);

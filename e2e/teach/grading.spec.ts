@@ -12,10 +12,11 @@ const column = (page: Page) => page.getByRole('combobox', { name: 'Column for th
 
 const book = (ada: string, bob: string) => `Student,ID,Logs (7),Votes (8)\nAda,11,1,${ada}\nBob,12,,${bob}\n`;
 
-function drop(page: Page, files: Record<string, string>) {
+function drop(page: Page, files: Record<string, string | number[]>) {
   return page.evaluate((dropped) => {
     const dataTransfer = new DataTransfer();
-    for (const [name, text] of Object.entries(dropped)) dataTransfer.items.add(new File([text], name));
+    for (const [name, content] of Object.entries(dropped))
+      dataTransfer.items.add(new File([typeof content === 'string' ? content : Uint8Array.from(content)], name));
     dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
   }, files);
 }
@@ -53,6 +54,25 @@ test('a flagged score is entered only on request, and a sheet in a code page is 
   const buffer = Buffer.from(book('', '').replace('Ada', 'Zoë'), 'latin1');
   await page.locator('.grade-sheet input[type=file]').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
   await expect(page.getByRole('alert')).toContainText('Line 2 of the sheet isn’t UTF-8');
+  await drop(page, { 'book.csv': book('', '') });
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('a dropped sheet in a code page is no student’s file, and the export replaces it', async ({
+  playground,
+  page,
+}) => {
+  const inCodePage = [...Buffer.from(book('', '').replace('Ada', 'Zoë'), 'latin1')];
+  await playground.open();
+  await drop(page, { 'excel.csv': inCodePage });
+  await expect(page.getByRole('alert')).toContainText('excel.csv Line 2 of the sheet isn’t UTF-8');
+  await drop(page, { 'ada_11_5_a.json': studentFile('Ada'), 'lesson.raft': LESSON_TEXT, 'notes.csv': 'a,b\n' });
+  await expect(page.getByText('1 of 2 files graded')).toBeVisible();
+  await expect(page.getByRole('alert')).toContainText('excel.csv');
+  await drop(page, { 'book.csv': book('', '') });
+  await expect(column(page)).toBeVisible();
+  await expect(page.getByRole('dialog')).not.toContainText('excel.csv');
+  await expect(page.getByRole('dialog')).toContainText('notes.csv');
 });
 
 test('a different grade stays in the sheet until the lecturer replaces it', async ({ playground, page }) => {

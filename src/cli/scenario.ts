@@ -106,6 +106,7 @@ async function plansOf(
     codeNotRun,
     output,
     triesAdvice: !args.isRange && args.until === null && link === null,
+    findsReason: !args.isRange,
   }));
 }
 

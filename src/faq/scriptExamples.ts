@@ -78,6 +78,6 @@ export function findExamples(typed: string): string[] {
     .sort((a, b) => b.score - a.score)
     .slice(0, MAX_EXAMPLES)
     .map(({ kind, line }) =>
-      kind === 'condition' && !/^(let|if) /.test(line) ? `${verb === 'await' ? verb : 'expect'} ${line}` : line,
+      kind === 'condition' && !/^(await|if) /.test(line) ? `${verb === 'await' ? verb : 'expect'} ${line}` : line,
     );
 }

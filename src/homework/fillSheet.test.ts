@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from './fillSheet.ts';
 import { type Grades, hasFlaggedScore } from './grade.ts';
@@ -206,11 +207,15 @@ it.each(['', '0.00'])('says what the scores are out of if the maximum is %j', (m
 
 const umlauts = (grade: string) => `Student;ID;"Votes (71)"\r\nPoints Possible;;3\r\n"Müller, Jörg";11;${grade}\r\n`;
 
+it('refuses a sheet in a code page, and asks for the export', () => {
+  expect(readGradeSheet(Buffer.from(umlauts(''), 'latin1'))).toMatch(/^Line 3 .* as you downloaded it.*“CSV UTF-8”/);
+});
+
 it.each([
-  ['Windows-1252', Buffer.from(umlauts(''), 'latin1'), 3],
-  ['UTF-16 without a mark', Buffer.from(umlauts(''), 'utf16le'), 1],
-])('refuses a sheet in %s, and asks for the export', (_, bytes, line) => {
-  expect(readGradeSheet(bytes)).toMatch(new RegExp(`^Line ${line} .* as you downloaded it.*“CSV UTF-8”`));
+  ['an .xlsx file', zipSync({ '[Content_Types].xml': Buffer.from('<Types/>') })],
+  ['UTF-16 without a mark', Buffer.from(umlauts(''), 'utf16le')],
+])('says that %s is no CSV export', (_, bytes) => {
+  expect(readGradeSheet(bytes)).toMatch(/isn’t a CSV export\. Export the sheet again as CSV/);
 });
 
 it.each([

@@ -208,6 +208,17 @@ describe('tampering', () => {
     expect((await student(studentFile('Ada').replace(from, to)))?.remarks).toEqual([expect.stringMatching(/edited/)]);
   });
 
+  it.each([
+    ['turned', '"isRight": true', ['edited']],
+    ['removed', '"other": false', ['edited']],
+    ['kept', '"isRight": false', ['other run']],
+  ])('labels a file whose verdict was %s', async (_, verdict, labels) => {
+    const answers = [{ stop: 2, choice: 1, moves: [], isRight: false }];
+    const file = studentFile('Ada', { answers }).replace('"isRight": false', verdict);
+    const [row] = flaggedRows(await grade({ a: file }));
+    expect(row?.flags.map(({ label }) => label)).toEqual(labels);
+  });
+
   it('counts only the first of several answers, and none for other stops', async () => {
     const answers = [2, 1].flatMap((choice) => [1, 2, 99].map((stop) => ({ stop, choice, moves: [] })));
     expect((await student(studentFile('Ada', { answers })))?.score).toBe(0);
@@ -261,7 +272,11 @@ describe('files', () => {
     [good.slice(0, 200), /cut off or changed/],
     ['{"name": "Ada"}', /isn’t a homework file/],
     ['"raft-playground-homework"', /cut off or changed/],
-    [Buffer.from([0x89, 0x50, 0, 0, 0, 0xff, 1]), /^Line 1: /],
+    [Buffer.from([0x89, 0x50, 0, 0, 0, 0xff, 1]), /^This isn’t a homework file/],
+    [Buffer.from('%PDF-1.7\n%\xe2\xe3\xcf\xd3\n', 'latin1'), /^This isn’t a homework file/],
+    [Buffer.alloc(9), /^This isn’t a homework file/],
+    [Buffer.from(studentFile('Zoë'), 'latin1'), /^Line \d+: This line isn’t UTF-8/],
+    [Buffer.from(good, 'utf16le'), /^Line 1: .*UTF-16 without a byte order mark/],
     [good + ' '.repeat(1_000_000), /at most 1 MB/],
     [good.replace('"version": 2', '"version": 3'), /newer version/],
     [good.replace('"choice": 1', '"choice": "1"'), /“answers\.0\.choice” is damaged/],

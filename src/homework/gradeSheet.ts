@@ -47,6 +47,8 @@ export function pointsIn(cell: string): number {
 export function readGradeSheet(bytes: Uint8Array): GradeSheet | string {
   if (bytes.length > MAX_SHEET_BYTES) return notASheetText();
   const decoded = decodeText(bytes);
+  if (!decoded.ok && decoded.fault === 'zero-bytes')
+    return t`This file can’t be read as text, so it isn’t a CSV export. Export the sheet again as CSV, or save it as “CSV UTF-8”.`;
   if (!decoded.ok)
     return t`Line ${decoded.line} of the sheet isn’t UTF-8, so it can’t be read. Use the export as you downloaded it, or else save the sheet as “CSV UTF-8”.`;
   // The copy keeps the byte order mark and the line ends, which `decodeText` drops.

@@ -1,7 +1,7 @@
 // The file that a student hands in. It has no score: the grader works that out. docs/reference/formats.md describes the format.
 
 import * as v from 'valibot';
-import { decodeText } from '../files/decodeText.ts';
+import { decodeLeniently, decodeText } from '../files/decodeText.ts';
 import { linkChecksum } from '../links/packing.ts';
 import { ENGINE_VERSION } from '../model/base/version.ts';
 import { t } from '../translations/translate.ts';
@@ -89,11 +89,12 @@ export const tooLarge = (): HandInResult => refused(t`The file is too large. A h
 export function readHandIn(bytes: Uint8Array): HandInResult {
   if (bytes.length > HAND_IN_LIMITS.bytes) return tooLarge();
   const decoded = decodeText(bytes);
-  if (!decoded.ok) return refused(t`Line ${decoded.line}: ${encodingProblemText(decoded)}`);
-  const { text } = decoded;
-  if (text.trim() === '') return refused(t`The file is empty. Ask the student to save it again.`);
+  // Without its mark, UTF-16 has a zero byte beside each letter of the format's name.
+  const text = decoded.ok ? decoded.text : decodeLeniently(bytes).replaceAll('\0', '');
+  if (decoded.ok && text.trim() === '') return refused(t`The file is empty. Ask the student to save it again.`);
   if (!text.includes(HAND_IN_FORMAT))
     return refused(t`This isn’t a homework file. Students save one with “Hand in” at the end of their work.`);
+  if (!decoded.ok) return refused(t`Line ${decoded.line}: ${encodingProblemText(decoded)}`);
   const file = parseObject(text);
   if (file?.format !== HAND_IN_FORMAT || typeof file.version !== 'number')
     return refused(t`The file was cut off or changed, so it can’t be read. Ask the student to save it again.`);

@@ -1,15 +1,14 @@
 // The request that runs a scenario and reports what each of its lines did.
 
-import type { LogIndex, NodeId, StepIndex, Tick } from '../model/base/ids.ts';
+import type { NodeId, StepIndex, Tick } from '../model/base/ids.ts';
 import type { Violation } from '../model/ghost.ts';
 import type { JobData } from '../model/jobs/mapreduce.ts';
-import type { ClientOp } from '../model/kv/kv.ts';
-import type { LastingObstacle } from '../model/kv/requestObstacle.ts';
 import type { Miss } from '../model/measure/measurement.ts';
 import type { Message } from '../model/network/message.ts';
 import type { CommandRefusal } from '../model/problems/commandRefusal.ts';
 import type { ScriptProblem } from '../model/problems/scriptProblem.ts';
 import type { Command } from '../model/scenario/command.ts';
+import type { LineAdvice, ServerLag } from '../model/scenario/lineAdvice.ts';
 import type { Remark } from '../model/scenario/lineRemark.ts';
 import type { ArrivalAdvice, MessageHit } from '../model/scenario/messageHit.ts';
 import type { PlacedNote } from '../model/scenario/moment.ts';
@@ -40,27 +39,6 @@ export type LineOutcome =
   | { readonly kind: 'passed'; readonly nodes?: readonly NodeId[] }
   /** `spoiled`: a check of the script failed after a command by hand. Both kinds fail the run. `problem` has the actual value. */
   | { readonly kind: 'failed' | 'spoiled'; readonly problem: ScriptProblem; readonly lag?: ServerLag };
-
-/** A check of a value has failed only because the server hasn't applied all committed entries yet. */
-export interface ServerLag {
-  readonly applied: LogIndex;
-  readonly committed: LogIndex;
-  /** The server can't catch up, because its leader lacks this committed entry. */
-  readonly lost?: { readonly leader: NodeId; readonly index: LogIndex };
-}
-
-/** `wait`: the line passes as an `await` or, below `by hand`, at a later time. The others say why waiting doesn't help. */
-export type LineAdvice =
-  | { readonly code: 'wait' | 'paused' | 'cut' | 'no-leader' }
-  | { readonly code: 'no-majority'; readonly leader: NodeId }
-  /** `reachesOnly` is there if the client exchanges messages with only some of the servers. */
-  | {
-      readonly code: 'request';
-      readonly op: ClientOp;
-      readonly obstacle: LastingObstacle;
-      readonly reachesOnly?: readonly NodeId[];
-    }
-  | { readonly code: 'fixed-timeout'; readonly timeout: Tick };
 
 /** One execution of a statement, or of a line after `by hand`. An `always` has a further visit at the moment when it fails. */
 export interface LineVisit {

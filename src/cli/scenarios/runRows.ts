@@ -59,12 +59,17 @@ export async function runRows(
   const isTable = plans[0]?.output === 'table';
   const showsProgress = measures.length > 0 && (isTable || !process.stdout.isTTY);
   const notable: SeedRun[][] = plans.map(() => []);
+  const explained = new Set<`${number} ${number}`>();
+  /** Runs a seed again, for all that can be said about its failure. */
+  const explain = (row: number, seed: number): readonly string[] =>
+    runSeed({ ...(plans[row] as RunPlan), output: 'text', findsReason: true }, seed).lines;
   let done = 0;
   const onRun = (row: number, output: RunOutput): void => {
     const {
       seed,
       verdict,
       lines,
+      failedLine = null,
       dot,
       faults: found = [],
       linesWithoutEffect,
@@ -74,15 +79,16 @@ export async function runRows(
     } = output;
     const findings = { faults: found, linesWithoutEffect, missedFaults, vacuousLines, remarkedLines };
     if (verdict !== 'unchecked' && Object.values(findings).flat().length > 0) notable[row]?.push({ seed, ...findings });
-    printLines(lines);
+    const isFirstAtLine = args.isRange && failedLine !== null && !explained.has(`${row} ${failedLine}`);
+    if (isFirstAtLine) explained.add(`${row} ${failedLine}`);
+    printLines(isFirstAtLine ? explain(row, seed) : lines);
     totals[verdict]++;
     if (dot) rows[row]?.dots.push({ seed, values: dot.values });
     if (showsProgress) showProgress(`${++done} of ${seeds.length * plans.length} runs`);
     if (verdict === 'passed' || faults.has(row) || !(isTable || args.report)) return;
     // The first failure of a row is run again, for its details.
     const plan = plans[row] as RunPlan;
-    const text = runSeed({ ...plan, output: 'text' }, seed).lines.join('\n');
-    faults.set(row, { name: `${plan.name}  ${plan.row ?? ''}`, text });
+    faults.set(row, { name: `${plan.name}  ${plan.row ?? ''}`, text: explain(row, seed).join('\n') });
   };
   const run = pool?.run ?? (async (task: SeedsTask) => runHere(task));
   // A transcript's events are printed at once, so the result of a run has to follow before the next run begins.

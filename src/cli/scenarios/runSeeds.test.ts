@@ -39,6 +39,25 @@ it('ends with what failed, and with the lines without effect', async () => {
   ]);
 });
 
+it('gives the reason of a failed check once for each line, and never in JSON', async () => {
+  const wait = 'call c1 put x 1; await answered within 500';
+  enterFolder({
+    'd.raft': `raft 1\nawait leader\nchoose {\n50% { crash followers; ${wait} }\n50% { crash servers; ${wait} }\n}\nend\n`,
+  });
+  const reasonsFor = async (flags: string) => {
+    const { stdout } = await call('scenario', `d.raft ${flags}`.trim());
+    return stdout
+      .split(/^FAILED/m)
+      .slice(1)
+      .map((run) => [/line (\d):/.exec(run)?.[1], /Waiting doesn’t help/.test(run)]);
+  };
+  const runs = await reasonsFor('--seeds 1..8');
+  expect(new Set(runs.map(([line]) => line))).toEqual(new Set(['4', '5']));
+  expect(runs).toEqual(runs.map(([line], i) => [line, runs.findIndex(([other]) => other === line) === i]));
+  expect(await reasonsFor('')).toEqual([runs[0]]);
+  expect((await call('scenario', 'd.raft --json')).stdout).not.toContain('Waiting');
+});
+
 it('gives the same values in the table, in JSON, and for a run alone', async () => {
   enterFolder(FILES);
   const runs = jsonIn(await call('scenario', 'a.raft --seeds 1..5 --json --jobs 1')).filter(

@@ -11,6 +11,7 @@ import type { Cursor, Scenario } from '../../model/scenario/scenario.ts';
 import type { SeedRun } from '../../wording/measure/seedFindings.ts';
 import { missingInputLine } from '../../wording/problemLine.ts';
 import { measuredLines } from '../batch/measuredRows.ts';
+import { failedLineOf, findFailureReason } from './failureReason.ts';
 import { type HeadlessResult, runHeadless, withLinearizability } from './headless.ts';
 import { lessonLines } from './lessonLines.ts';
 import { runToLinkedMoment } from './openLink.ts';
@@ -43,11 +44,15 @@ export interface RunPlan {
   readonly output: 'text' | 'json' | 'table';
   /** Advice on a lost message and the review of goals take several more runs, so only a single, whole run gets them. */
   readonly triesAdvice?: boolean;
+  /** The reason for a failed check takes a further run, so of many seeds, only the first that fails at a line gets it. */
+  readonly findsReason?: boolean;
 }
 
 export interface RunOutput extends SeedRun {
   readonly verdict: 'passed' | 'failed' | 'unchecked';
   readonly lines: readonly string[];
+  /** The line of the failed check that `lines` describe. */
+  readonly failedLine?: number | null;
   readonly steps: number;
   readonly dot: Dot | null;
 }
@@ -88,6 +93,7 @@ export function runSeed(plan: RunPlan, seed: number | null, onEvents?: TrialOpti
     vacuousLines: outcome.vacuousChecks.map(({ line }) => line),
     remarkedLines: outcome.remarks.map(({ line }) => line),
     lines: output === 'table' ? [] : lines,
+    failedLine: output === 'text' && !unchecked ? failedLineOf(outcome) : null,
     steps: outcome.world.step,
     dot,
   };
@@ -119,7 +125,7 @@ function resultLines(plan: RunPlan, outcome: HeadlessResult, dot: Dot | null): s
     ...warningLines(outcome, triesAdvice),
     ...lessonLines(plan, outcome),
     ...noteLines(outcome),
-    ...firstFailureLines(outcome, preset),
+    ...firstFailureLines(outcome, preset, plan.findsReason ? findFailureReason(outcome) : ''),
     ...nonLinearizableLines(outcome),
   ];
 }

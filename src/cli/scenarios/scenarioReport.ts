@@ -26,6 +26,7 @@ import { vacuityText } from '../../wording/scenario/vacuityText.ts';
 import { keyOrValueText, opText } from '../../wording/text/op.ts';
 import { opResultText } from '../../wording/text/opResult.ts';
 import { secondsText, sentences } from '../../wording/text/richText.ts';
+import { failedLineOf } from './failureReason.ts';
 import { type HeadlessResult, runHeadless } from './headless.ts';
 import { codeNotRunText } from './userCode.ts';
 
@@ -168,11 +169,11 @@ export function scenarioSummaryLine(
   ].join('  ');
 }
 
-/** Describes the first failure: the scenario line, the event, and a link to that moment. Empty if nothing failed. */
-export function firstFailureLines(outcome: HeadlessResult, preset: string | null = null): string[] {
+/** Describes the first failure: the scenario line, the event, its reason, and a link to that moment. Empty if nothing failed. */
+export function firstFailureLines(outcome: HeadlessResult, preset: string | null = null, reason = ''): string[] {
   const { fault: event, scenario, data } = outcome;
   if (event === null) return [];
-  const line = event.type === 'ExpectationFailed' || event.type === 'ExpectationOutdated' ? event.line : 0;
+  const line = failedLineOf(outcome) ?? 0;
   const written = (scenario.source ?? print(scenario)).split('\n')[line - 1]?.trim().replaceAll('\t', ' ');
   const { world } = runHeadless(scenario, { until: { step: event.step }, data });
   const link = encodeLink({
@@ -182,9 +183,12 @@ export function firstFailureLines(outcome: HeadlessResult, preset: string | null
     view: { tab: null, speed: null, selection: null },
     fingerprint: stateFingerprint(world),
   });
-  return [...(written ? [`  line ${line}: ${written}`] : []), `  ${eventLine(event)}`, `  link: #${link}`].map(
-    printable,
-  );
+  return [
+    ...(written ? [`  line ${line}: ${written}`] : []),
+    `  ${eventLine(event)}`,
+    ...(reason ? [`  ${reason}`] : []),
+    `  link: #${link}`,
+  ].map(printable);
 }
 
 /** An append's answer has the key's earlier value, and that is what can contradict the other answers. */

@@ -163,6 +163,7 @@ function clusterOf(written: readonly MemberLog[], all: readonly ClusterLogFile[]
     members,
     status: { ...status, periods: markDowntime(system, status.periods, events, files, members.length) },
     elections: listProvenElections(elections).map((election) => toLoggedElection(election, system, size)),
+    hasAnnouncements: written.some(({ lines }) => lines.some(({ announced }) => announced !== undefined)),
     remarks,
   };
 }

@@ -55,11 +55,15 @@ export function electionEvidenceText(election: LoggedElection, cluster: LoggedCl
   return sentences(signText(cluster, election), rounds && t`The election began in term ${firstTerm}.`);
 }
 
-export function electionsTitle({ elections, system, status }: LoggedCluster): string {
+export function electionsTitle({ elections, system, status, hasAnnouncements }: LoggedCluster): string {
   const name = LOG_SYSTEM_NAMES[system];
-  if (elections.length > 0) return t`${count(elections.length, 'election')} in these logs of ${name}`;
-  return status.refusedVotes.length > 0
-    ? t`Requests for votes, but no whole election in these logs of ${name}`
+  // An entry without a winner may be the beginning of the next one.
+  const proven = elections.filter(({ leader }, i) => leader !== null || i === elections.length - 1).length;
+  if (proven < elections.length) return t`At least ${count(proven, 'election')} in these logs of ${name}`;
+  if (proven > 0) return t`${count(proven, 'election')} in these logs of ${name}`;
+  if (status.refusedVotes.length > 0) return t`Requests for votes, but no whole election in these logs of ${name}`;
+  return hasAnnouncements
+    ? t`Announcements of a leader, but no whole election in these logs of ${name}`
     : t`No election in these logs of ${name}`;
 }
 

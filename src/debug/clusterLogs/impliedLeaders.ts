@@ -22,17 +22,19 @@ export function addImpliedLeaders(events: readonly LogEvent[]): LogEvent[] {
 
 /**
  * Turns Consul's "New leader elected" into a `follows`, if a line gives the address for its name. `labels` are those
- * lines of all files, but the log's own latest counts first. A member that has just won needs no announcement.
+ * lines of all files, but the log's own latest counts first. A server that returns logs old announcements again, so only
+ * the first after the member's own timeout or candidacy names a winner.
  */
 export function withAnnouncedLeaders(events: readonly LogEvent[], labels: readonly LogEvent[]): LogEvent[] {
   const addresses = new Map<string | undefined, string>();
   const note = ({ label }: LogEvent): unknown => label && addresses.set(label[1], label[0]);
   labels.toReversed().forEach(note);
-  let hasWon = false;
+  let awaitsWinner = false;
   return events.map((event) => {
     note(event);
-    if (['leads', 'steps-down', 'stands', 'starts'].includes(event.kind)) hasWon = event.kind === 'leads';
-    const peer = hasWon ? undefined : addresses.get(event.announced);
+    const peer = awaitsWinner ? addresses.get(event.announced) : undefined;
+    if (['times-out', 'tries-again', 'stands'].includes(event.kind)) awaitsWinner = true;
+    if (['starts', 'leads', 'follows'].includes(event.kind) || event.announced !== undefined) awaitsWinner = false;
     return peer ? { ...event, kind: 'follows', peer } : event;
   });
 }

@@ -56,6 +56,7 @@ export const clusterWith = (status: Partial<ClusterStatus>, rest: Partial<Logged
     ...status,
   },
   elections: [],
+  hasAnnouncements: false,
   remarks: [],
   ...rest,
 });

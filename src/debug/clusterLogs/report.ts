@@ -317,6 +317,8 @@ export interface LoggedCluster {
   readonly status: ClusterStatus;
   /** Sorted by term. */
   readonly elections: readonly LoggedElection[];
+  /** Whether a log has Consul's “New leader elected”, which may be about an earlier election. */
+  readonly hasAnnouncements: boolean;
   readonly remarks: readonly ClusterLogWarning[];
 }
 

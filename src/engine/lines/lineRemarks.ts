@@ -1,11 +1,12 @@
 // Watches a trial, and applies `remarkRules.ts` to the lines that run.
 import type { Event } from '../../model/event.ts';
+import { nextStatement } from '../../model/scenario/director.ts';
 import type { LineRemark, Remark } from '../../model/scenario/lineRemark.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { World } from '../../model/world.ts';
 import { type CommandOrigin, findOrigin } from './commandEffects.ts';
 import { createLineFinder } from './linesWithoutEffect.ts';
-import { judgeCommand } from './remarkRules.ts';
+import { judgeCommand, judgeLet } from './remarkRules.ts';
 
 interface RemarkWatcher {
   /** `done` is the number of user commands up to `after`. */
@@ -18,7 +19,7 @@ interface RemarkWatcher {
  * These say that a line did nothing useful. As with "no effect", that must hold in every round of a loop. They don't
  * apply below `by hand`, because the keys that restart or cut off the leader write such lines.
  */
-const IDLE_CODES: readonly Remark['code'][] = ['no-cut', 'missed-repair'];
+const IDLE_CODES: readonly Remark['code'][] = ['no-cut', 'missed-repair', 'no-leader-stored'];
 
 export function watchLineRemarks(scenario: Scenario): RemarkWatcher {
   const remarks = new Map<CommandOrigin, Remark>();
@@ -34,6 +35,9 @@ export function watchLineRemarks(scenario: Scenario): RemarkWatcher {
 
   return {
     onStep(events, before, after, done) {
+      const hasStored = after.director.names !== before.director.names;
+      const statement = hasStored ? nextStatement(before.director, scenario.script) : undefined;
+      if (statement?.action.do === 'let') add(statement, judgeLet(statement.action, after));
       for (const event of events) {
         if (event.type !== 'CommandPerformed' && event.type !== 'CommandIgnored') continue;
         const origin = findOrigin(scenario, event.line, before, done - 1);

@@ -10,10 +10,10 @@ import { canExchange } from '../../model/network/reach.ts';
 import type { ConditionMismatch } from '../../model/problems/mismatch.ts';
 import { actingLeaders, reachesMajority, serversInGroup } from '../../model/raft/group.ts';
 import type { ScriptFailure } from '../../model/scenario/director.ts';
+import type { LineAdvice, ServerLag } from '../../model/scenario/lineAdvice.ts';
 import type { Condition, ScriptAction } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { nodeOf, type ServerNode, serversOf, type World } from '../../model/world.ts';
-import type { LineAdvice, ServerLag } from '../../wire/lines.ts';
 import { entryAt } from '../raft/log.ts';
 import { evaluateCondition, runningLeader } from '../world/conditions.ts';
 

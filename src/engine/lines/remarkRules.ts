@@ -2,8 +2,9 @@
 
 import type { EventOf } from '../../model/event.ts';
 import { hasRunningMajority } from '../../model/raft/group.ts';
-import type { Command, SelectorList } from '../../model/scenario/command.ts';
+import type { Command, Selector, SelectorList } from '../../model/scenario/command.ts';
 import type { Remark } from '../../model/scenario/lineRemark.ts';
+import type { ScriptAction } from '../../model/scenario/scenario.ts';
 import { MAIN_GROUP } from '../../model/scenario/setup.ts';
 import { hasCuts, type World } from '../../model/world.ts';
 import { printCommand } from '../../scenario/printCommand.ts';
@@ -25,6 +26,16 @@ export function judgeCommand(command: Command, event: CommandEvent, before: Worl
   if (command.type !== 'partition') return judgeRepair(command, scope, before, after);
   const cutsNothing = event.type === 'CommandPerformed' && event.caveat?.kind === 'no-cut';
   return cutsNothing && !isHeal(command.sides, before) ? judgeWholeNetwork(command.sides, scope) : null;
+}
+
+const isLeader = (selector: Selector): boolean => (selector.kind === 'of' ? selector.of : selector).kind === 'leader';
+
+/** Other selectors, such as `down`, may well be empty. But a comparison with a leader that was never stored tests nothing. */
+export function judgeLet({ name, nodes }: Extract<ScriptAction, { do: 'let' }>, after: World): Remark | null {
+  const stored = after.director.names[name];
+  if (nodes?.length !== 1 || !nodes.every(isLeader) || typeof stored !== 'object' || stored.length > 0) return null;
+  const selector = printSelection(nodes);
+  return { code: 'no-leader-stored', selector, instead: `await leader; let ${name} = ${selector}` };
 }
 
 /** Whether a partition ends earlier cuts by putting `servers` or `all` on its only side, as one of MIT's tests does. */

@@ -1,11 +1,11 @@
 // Finds out what would help a line that has failed. Advice to wait is tried first, on a copy of the run.
 
 import type { ScriptFailure } from '../../model/scenario/director.ts';
+import type { LineAdvice } from '../../model/scenario/lineAdvice.ts';
 import type { Condition, ScriptAction, Statement, UserCommand } from '../../model/scenario/scenario.ts';
 import { statementLines } from '../../model/scenario/walkScript.ts';
 import type { World } from '../../model/world.ts';
 import { DEFAULT_AWAIT_MS } from '../../scenario/bounds.ts';
-import type { LineAdvice } from '../../wire/lines.ts';
 import { failedCheckObstacle } from '../lines/obstacles.ts';
 import { advanceRun, nextStepTick, type RunPosition } from '../timeline/advance.ts';
 import { CHECKED_STEPPER } from '../timeline/source.ts';

@@ -45,8 +45,8 @@ import { startTrial, trialReply } from './trial.ts';
 /** Continues the run for as long as `hasTime`, which is asked before each step. */
 export type LineRun = (hasTime?: () => boolean) => LinesReply | LinesProgress;
 
-/** The scenario must come from the parser, which gives it its line numbers. */
-export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
+/** The scenario must come from the parser, which gives it its line numbers. `untilFault` ends the run at its first fault. */
+export function startLineRun(scenario: Scenario, data?: JobData, untilFault = false): LineRun {
   const { script, annotations = [] } = scenario;
   const commandLines = userCommandLines(scenario);
   const solutions = puzzleSolutionLines(scenario);
@@ -67,6 +67,7 @@ export function startLineRun(scenario: Scenario, data?: JobData): LineRun {
   const adviser = createAdviser();
   const trial = startTrial(scenario, {
     until: null,
+    untilFault,
     data,
     onEvents: (events, world, done) => {
       endWait(world.now);

@@ -10,6 +10,8 @@ export type Remark = CodedUnion<{
   'missed-repair': { nodes: readonly NodeId[]; instead: string };
   /** `recover` runs although a majority is running. `instead` is null if there is no fault to repair. */
   'needless-recovery': { instead: string | null };
+  /** A `let` has stored nobody, because its `selector` has found no leader. */
+  'no-leader-stored': { selector: string; instead: string };
 }>;
 
 export interface LineRemark {

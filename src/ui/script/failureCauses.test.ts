@@ -1,7 +1,10 @@
 // A failed check and a line without effect name their cause, in the editor and in the CLI.
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runHeadless } from '../../cli/scenarios/headless.ts';
+import { runSeed } from '../../cli/scenarios/runSeeds.ts';
 import { warningLines } from '../../cli/scenarios/scenarioReport.ts';
+import { NO_JOB_DATA } from '../../model/jobs/mapreduce.ts';
 import { scriptProblemLine } from '../../wording/problemLine.ts';
 import { checked, LED, noteOf } from './checked.fixture.ts';
 import { verdictOf } from './marks.ts';
@@ -101,4 +104,59 @@ it('the CLI gives the editor’s reason for every line without effect', () => {
   expect(warningLines(runHeadless(check.scenario, { until: null }), false)).toEqual(
     [5, 6, 7, 9].map((line) => `  warning: line ${line}: ${noteOf(check, line)}`),
   );
+});
+
+/** Returns the editor's note on the first failed line, and what the CLI prints between that failure and its link. */
+function reasonsOf(lines: string) {
+  const check = checked(lines);
+  const plan = { name: '', preset: null, link: null, row: null, data: NO_JOB_DATA, until: null, codeNotRun: [] };
+  const output = runSeed({ ...plan, scenario: check.scenario, output: 'text', findsReason: true }, null);
+  const start = output.lines.findIndex((line) => line.startsWith(`  line ${output.failedLine}: `));
+  const reason = output.lines
+    .slice(start + 2, -1)
+    .join('')
+    .trim()
+    .replace(/\s/g, ' ');
+  return output.failedLine ? { note: noteOf(check, output.failedLine), reason } : null;
+}
+
+it.each([
+  [
+    `${READING} / await answered`,
+    'Waiting doesn’t help, because the leader n1 can’t exchange messages with a majority.',
+  ],
+  [`${WRITTEN} / disconnect c1 / call c1 get x / await answered`, 'c1'],
+  [
+    `${LED} / pause n2 / call c1 put x 1 / await answered / expect value x=1 on n2`,
+    'It can’t catch up while it’s paused.',
+  ],
+  [`${LED} / call c1 put x 1 / expect answered`, 'With “await”, this line passes.'],
+  [`${LED} / by hand / @500 call c1 put x 1 / @501 expect answered`, 'Try a later time.'],
+])('the CLI gives the editor’s reason for %s', (lines, expected) => {
+  const { note, reason } = reasonsOf(lines)!;
+  expect(reason).toContain(expected);
+  expect(note?.slice(-reason.length)).toBe(reason);
+});
+
+it('the CLI has a reason whenever the editor has one, and it’s the same', () => {
+  const faults = fc.subarray([
+    'crash followers',
+    'disconnect c1',
+    'pause n2',
+    'partition n1, c1 | rest',
+    'crash leader',
+  ]);
+  const checks = fc.constantFrom('await answered within 1s', 'expect answered', 'expect value x=2 on n2');
+  let explained = 0;
+  const isSame = fc.property(fc.nat(99), faults, checks, (seed, lines, last) => {
+    const text = [WRITTEN.replace('nodes 3', `nodes 3 seed ${seed}`), ...lines, 'call c1 put x 2', last].join(' / ');
+    const found = reasonsOf(text);
+    if (!found) return;
+    const { advice, visit } = checked(text).run.lines.at(-1)!;
+    expect(found.reason !== '').toBe(advice !== undefined || 'lag' in visit!.outcome);
+    expect(found.note?.endsWith(found.reason)).toBe(true);
+    if (found.reason) explained++;
+  });
+  fc.assert(isSame, { seed: 1, numRuns: 20 });
+  expect(explained).toBeGreaterThan(10);
 });

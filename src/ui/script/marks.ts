@@ -6,26 +6,18 @@ import { SYNTAX_LIMITS } from '../../scenario/bounds.ts';
 import type { Correction } from '../../scenario/correction.ts';
 import { countText } from '../../translations/formats.ts';
 import { t } from '../../translations/translate.ts';
-import type {
-  LateMessages,
-  LineAdvice,
-  LineOutcome,
-  LineResult,
-  LineVisit,
-  Rounds,
-  ServerLag,
-} from '../../wire/lines.ts';
+import type { LateMessages, LineOutcome, LineResult, LineVisit, Rounds } from '../../wire/lines.ts';
 import type { LinesReply } from '../../wire/protocol.ts';
 import { commandRefusalText } from '../../wording/problems/commandRefusal.ts';
 import { foundInsteadText, scriptProblemText } from '../../wording/problems/scriptProblem.ts';
 import { invariantName } from '../../wording/rules/invariants.ts';
 import { adviceOn } from '../../wording/scenario/advice.ts';
+import { failureReasonText } from '../../wording/scenario/failureReason.ts';
 import { missText } from '../../wording/scenario/fateText.ts';
 import { noEffectText } from '../../wording/scenario/noEffectText.ts';
 import { remarkedLineText, remarkText } from '../../wording/scenario/remarkText.ts';
 import { vacuityText, vacuousLineText } from '../../wording/scenario/vacuityText.ts';
-import { waitedText } from '../../wording/story/obstacleText.ts';
-import { andList, count, plural, secondsText, sentences } from '../../wording/text/richText.ts';
+import { count, plural, secondsText, sentences } from '../../wording/text/richText.ts';
 import type { FinishedCheck, ScriptCheck } from './checker.ts';
 import { breachText, hitsText } from './effectText.ts';
 import { fateMoment, hasFailed } from './visits.ts';
@@ -182,41 +174,8 @@ export function reasonText({ scenario, run }: FinishedCheck, { line, step, outco
   return sentences(
     outcome.kind === 'spoiled' && t`This fails after a command by hand.`,
     actualText(outcome.problem),
-    outcome.lag !== undefined && lagText(outcome.lag),
-    advice !== undefined && adviceText(advice, isByHand),
+    failureReasonText(outcome.lag, advice, isByHand),
   );
-}
-
-function lagText({ applied, committed, lost }: ServerLag): string {
-  if (lost) return t`The leader ${lost.leader} lacks entry ${lost.index}, although that was committed.`;
-  const entries = count(committed, 'entry', 'entries');
-  return t`It’s behind: it has applied ${applied} of ${entries}.`;
-}
-
-function adviceText(advice: LineAdvice, isByHand: boolean): string {
-  switch (advice.code) {
-    case 'wait':
-      return isByHand ? t`Try a later time.` : t`“expect” checks at once. With “await”, this line passes.`;
-    case 'paused':
-      return t`It can’t catch up while it’s paused.`;
-    case 'cut':
-      return t`It can’t exchange messages with the leader.`;
-    case 'no-leader':
-      return t`Waiting doesn’t help, because there is no leader.`;
-    case 'no-majority':
-      return t`Waiting doesn’t help, because the leader ${advice.leader} can’t exchange messages with a majority.`;
-    case 'request': {
-      const { op, obstacle, reachesOnly } = advice;
-      return sentences(
-        reachesOnly && t`${op.clientId} can exchange messages only with ${andList(reachesOnly)}.`,
-        waitedText(op, obstacle),
-      );
-    }
-    case 'fixed-timeout': {
-      const { timeout } = advice;
-      return t`The election timeout is fixed at ${timeout} ms, so the servers time out together and split the vote.`;
-    }
-  }
 }
 
 /** The condition stands right above, so the note only says what is true instead. */

@@ -11,6 +11,7 @@ import { LABS } from '../../content/labs/labs.ts';
 import { flattenRun } from '../../engine/trials/flattenRun.ts';
 import { runDot } from '../../engine/trials/measurement.ts';
 import { runWatchedTrial } from '../../engine/trials/watchedTrial.ts';
+import { findExamples } from '../../faq/scriptExamples.ts';
 import { scenarioOfRun } from '../../model/scenario/flatRun.ts';
 import { hasCuts, serversOf, type World } from '../../model/world.ts';
 import { print } from '../../scenario/print.ts';
@@ -40,6 +41,8 @@ it.each([
   ['disk leader lying / partition leader / wait 1s / disk leader reliable', 'fault of n2', 'disk old leader reliable'],
   ['disk servers 500 / wait 100 / disk servers reliable', 'the fault of', 'disk servers 0'],
   ['crash leader / await leader / disk servers 5 / restart old leader', 'the fault of n2', 'restart down'],
+  ['crash leader / let l = leader', '“leader” selects nobody', 'await leader; let l = leader'],
+  ['disconnect leader / let old = leader', '“leader” selects nobody', 'await leader; let old = leader'],
   ['apply n1 500 / apply leader 0', 'the fault of n1', 'apply n1 0'],
   [`${WRITTEN} / crash n3 / recover n3`, 'a majority is running', 'restart n3'],
   [`${WRITTEN} / pause n3 / wait 1s / recover n3`, 'a majority is running', 'resume n3'],
@@ -64,6 +67,8 @@ it.each([
   'partition n1 | rest / partition servers, c1',
   'cut leader <> rest',
   'restart leader',
+  'repeat 2 { let l = leader; crash $l }',
+  'let d = down / let l = leader / let t = leader.term / let both = leader, down',
   'crash n5 / restart n1',
   'crash n5 / let l = leader / restart $l',
   'crash n5 / restart any up',
@@ -89,6 +94,28 @@ it('remarks on a refused recovery or repair', () => {
   expect(warningsOf(`${START} / crash n3 / recover n3`).at(-1)).toContain('“restart n3”');
   expect(warningsOf(`${START} / pause leader / wait 1s / resume leader`).at(-1)).toContain('“resume old leader”');
   expect(warningsOf(`${START} / ${WRITTEN} / recover n3`)).toEqual([expect.stringMatching(/majority is running\.$/)]);
+});
+
+it('remarks on a leader that is stored before the first election, also with shards', () => {
+  expect(warningsOf('raft 1 / let l = leader / await leader / expect leader != $l')).toEqual([
+    expect.stringMatching(/line 2: This stores nobody.*“await leader; let l = leader”/),
+  ]);
+  const start = 'raft 1 / shards 2 groups 2 nodes 3';
+  const [remark] = runHeadless(checked(`${start} / let l = leader of 101`).scenario, { until: null }).remarks;
+  expect(remark?.remark.instead).toBe('await leader; let l = leader of 101');
+  expect(warningsOf(`${start} / ${remark?.remark.instead}`)).toEqual([]);
+});
+
+it('the advice for a leader that stays tells a cluster with PreVote from one without', () => {
+  const [warning] = warningsOf(`${START} / crash leader / expect not new leader / end`);
+  const advice = /To check that the leader stays, put “(.+?)”/.exec(warning ?? '')?.[1];
+  expect(findExamples('expect same leader')[0]).toContain(`${advice}  # `);
+  for (const seed of [1001, 1002, 1003, 1004, 1005, 1006])
+    for (const prevote of ['on', 'off']) {
+      const lines = `nodes 3 seed ${seed} prevote ${prevote} / ${advice} / disconnect any follower / wait 3s / heal / wait 2s`;
+      const { ok, remarks } = runHeadless(checked(`raft 1 / ${lines}`).scenario, { until: null });
+      expect([ok, remarks], lines).toEqual([prevote === 'on', []]);
+    }
 });
 
 it('marks the lines below “end” as without effect', () => {

@@ -162,8 +162,8 @@ export const conditionExamples = (): string[] => [
 
 /** No condition says these by itself. */
 const comparisonExamples = (): string[] => [
-  t`let l = leader; wait 1s; expect leader = $l  # the same leader has stayed, unchanged`,
-  t`let l = leader; crash $l; await leader != $l  # it has changed to another, different server`,
+  t`await leader; let l = leader; always leader = $l  # from here on, the same leader stays, unchanged`,
+  t`await leader; let l = leader; crash $l; await leader != $l  # it has changed to another, different server`,
   t`if answer c1 = ok { expect answer c2 = refused }  # compares two clients’ answers`,
 ];
 

@@ -18,6 +18,8 @@ export function remarkText(remark: Remark): string {
       const { who } = subjectOf(remark.nodes);
       return t`This misses the fault of ${who}, which remains. To repair it, write “${remark.instead}”.`;
     }
+    case 'no-leader-stored':
+      return t`This stores nobody, because “${remark.selector}” selects nobody at this moment. To wait for a leader, write “${remark.instead}”.`;
     case 'needless-recovery':
       return sentences(
         t`“recover” is for replacing a lost cluster by force, but a majority is running.`,

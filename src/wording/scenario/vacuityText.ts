@@ -74,7 +74,7 @@ export function vacuityText({ action, vacuity }: VacuousCheck): string {
     case 'no-leader':
       return sentences(
         t`This passes because nobody leads. If you mean that, use “no leader”.`,
-        t`To check that the leader has stayed, put “let l = leader” before the fault, and use “leader = $l”.`,
+        t`To check that the leader stays, put “await leader; let l = leader; always leader = $l” before the fault.`,
       );
     case 'earlier-election':
     case 'no-old-leader': {

@@ -59,6 +59,8 @@ interface Grading {
   readonly chosen: Assignment | null;
   /** The sheet from Canvas or Moodle, and its file's name. */
   readonly sheet: (GradeSheet & { readonly name: string }) | null;
+  /** Why the latest sheet can't be used, with its file's name. */
+  readonly sheetRefusal: { readonly name: string; readonly message: string } | null;
   /** The title of the sheet's column that the lecturer has chosen. */
   readonly column: string | null;
   /** The lecturer has agreed to replace these listed grades, and not those of another column, sheet or table. */
@@ -77,6 +79,7 @@ const NOTHING_TO_GRADE: Grading = {
   lessons: [],
   chosen: null,
   sheet: null,
+  sheetRefusal: null,
   column: null,
   replaced: null,
   checked: null,
@@ -90,8 +93,8 @@ export const gradingStore = createStore<Grading>()(() => NOTHING_TO_GRADE);
 /** Incremented to cancel the grading that is running. */
 let gradingId = 0;
 
-export const hasGradingWork = ({ files, chosen, sheet }: Grading): boolean =>
-  files.length > 0 || chosen !== null || sheet !== null;
+export const hasGradingWork = ({ files, chosen, sheet, sheetRefusal }: Grading): boolean =>
+  files.length > 0 || chosen !== null || sheet !== null || sheetRefusal !== null;
 
 const TABLE_IS_KEPT = later`The table of grades is kept`;
 
@@ -137,11 +140,16 @@ async function readFile({ file, path }: DroppedFile): Promise<HandInFile[]> {
 }
 
 /** Returns a message if the file can't be used as a sheet, or else null. */
-export async function chooseSheet(file: File): Promise<string | null> {
+async function takeSheet(file: File): Promise<string | null> {
   const sheet = await startOf(file, MAX_SHEET_BYTES + 1).then(readGradeSheet, notASheetText);
   if (typeof sheet === 'string') return sheet;
-  gradingStore.setState({ sheet: { ...sheet, name: file.name } });
+  gradingStore.setState({ sheet: { ...sheet, name: file.name }, sheetRefusal: null });
   return null;
+}
+
+export async function chooseSheet(file: File): Promise<void> {
+  const message = await takeSheet(file);
+  if (message !== null) gradingStore.setState({ sheetRefusal: { name: file.name, message } });
 }
 
 /** The files are added to the earlier ones. A lesson or a sheet among them is the lecturer's, unless a student has handed it in. */
@@ -153,13 +161,15 @@ export async function gradeDroppedFiles(dropped: readonly DroppedFile[]): Promis
   for (const one of dropped.filter(({ path }) => !isSystemPath(path))) {
     const found = await readFile(one);
     const mayBeOwn = !found.some(({ read }) => read.ok) && submitterOf(one.path) === null;
-    const refusal = mayBeOwn && /\.([ct]sv|txt)$/i.test(one.path) && (await chooseSheet(one.file));
+    const refusal = mayBeOwn && /\.([ct]sv|txt)$/i.test(one.path) && (await takeSheet(one.file));
     if (refusal === null) continue;
     const read = mayBeOwn ? await readScenarioFile(one.file).catch(() => null) : null;
     const lesson = read && 'text' in read ? lessonOf(read.text) : null;
     if (lesson) lessons.push(lesson);
-    else if (refusal && /sv$/i.test(one.path)) files.push({ file: one.path, read: refused(refusal) });
-    else files.push(...found);
+    else if (!refusal || !/sv$/i.test(one.path)) files.push(...found);
+    // A readable file that is no sheet may be a student's mistake, and so stays in the list.
+    else if (read && 'text' in read) files.push({ file: one.path, read: refused(refusal) });
+    else gradingStore.setState({ sheetRefusal: { name: one.path, message: refusal } });
   }
   if (files.length + lessons.length === 0) return;
   // A lesson's file on its own is the lecturer's choice for the files that are already there.

@@ -20,6 +20,7 @@ import {
 import { Button } from '../../widgets/Button.tsx';
 import { Dialog } from '../../widgets/Dialog.tsx';
 import { GradesView } from './GradesView.tsx';
+import { SheetRefusal } from './PlatformSheet.tsx';
 import './homework.css';
 
 export default function Grade() {
@@ -81,7 +82,7 @@ export default function Grade() {
           </h3>
         )}
       </div>
-      {grades && <GradesView grades={grades} onRemove={remove} />}
+      {grades ? <GradesView grades={grades} onRemove={remove} /> : <SheetRefusal />}
       <OtherLesson isOpen={status.kind === 'failed' || (grades !== null && !hasStudents)} />
     </Dialog>
   );

@@ -1,7 +1,7 @@
 // Lets the lecturer choose the sheet from Canvas or Moodle, and save it with the grades.
 
 import { Download } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
 import { type Grades, hasFlaggedScore } from '../../../homework/grade.ts';
@@ -18,10 +18,9 @@ const HOW_TO_EXPORT = {
 
 export function PlatformSheet({ grades }: { readonly grades: Grades }) {
   const { sheet, column: chosenTitle, replaced, checked } = useStore(gradingStore);
-  const [refusal, setRefusal] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
   const platform = sheet?.platform ?? grades.students.find(({ submitter }) => submitter)?.submitter?.platform;
-  if (!platform || grades.students.length === 0) return null;
+  if (!platform || grades.students.length === 0) return <SheetRefusal />;
   const column = sheet && ((chosenTitle && columnNamed(sheet, chosenTitle)) || obviousColumn(sheet, grades.title));
   const mayReplace = replaced?.column === column && replaced.grades === grades;
   const entersFlagged = checked === grades;
@@ -53,11 +52,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             </Button>
           </div>
         )}
-        {refusal && (
-          <p role="alert" className="homework-note problem">
-            {refusal}
-          </p>
-        )}
+        <SheetRefusal />
         <div>
           {sheet?.platform === 'Canvas' && (
             <select
@@ -90,7 +85,7 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
             onChange={({ target }) => {
               const [file] = target.files ?? [];
               target.value = ''; // so that the same file can be chosen again
-              if (file) void chooseSheet(file).then(setRefusal);
+              if (file) void chooseSheet(file);
             }}
           />
           <button type="button" className={`button ${sheet ? '' : 'solid'}`} onClick={() => input.current?.click()}>
@@ -99,5 +94,16 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
         </div>
       </div>
     </section>
+  );
+}
+
+/** Says why the latest sheet can't be used, until there is one that can. */
+export function SheetRefusal(): ReactNode {
+  const refusal = useStore(gradingStore, ({ sheetRefusal }) => sheetRefusal);
+  if (!refusal) return null;
+  return (
+    <p role="alert" className="homework-note problem">
+      <bdi>{refusal.name}</bdi> {refusal.message}
+    </p>
   );
 }
