@@ -38,7 +38,7 @@ function summary(files: string[][]) {
   }));
 }
 
-it('old announcements in a returning member’s log change no election, winner or leader', () => {
+it('old announcements in a returning member’s log change no election, winner or leader', async () => {
   const winners = fc.array(fc.constantFrom(1, 3), { minLength: 1, maxLength: 4 });
   const replayed = fc.array(fc.tuple(fc.constantFrom(...SERVERS), fc.constantFrom(0, 0.001, 2)), {
     minLength: 1,
@@ -60,7 +60,7 @@ it('old announcements in a returning member’s log change no election, winner o
     expect(without[0]?.leader).toBe(address(order.at(-1)!));
     expect(summary([...others, [...returning, ...announcements, ...labels(610)]])).toEqual(without);
   });
-  fc.assert(isHarmless, { seed: 1, numRuns: 100 });
+  await fc.assert(isHarmless, { seed: 1, numRuns: 100 });
 });
 
 it('takes the winner only from the first announcement after a member’s own candidacy', () => {

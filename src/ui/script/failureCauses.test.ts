@@ -138,7 +138,7 @@ it.each([
   expect(note?.slice(-reason.length)).toBe(reason);
 });
 
-it('the CLI has a reason whenever the editor has one, and it’s the same', () => {
+it('the CLI has a reason whenever the editor has one, and it’s the same', async () => {
   const faults = fc.subarray([
     'crash followers',
     'disconnect c1',
@@ -157,6 +157,6 @@ it('the CLI has a reason whenever the editor has one, and it’s the same', () =
     expect(found.note?.endsWith(found.reason)).toBe(true);
     if (found.reason) explained++;
   });
-  fc.assert(isSame, { seed: 1, numRuns: 20 });
+  await fc.assert(isSame, { seed: 1, numRuns: 20 });
   expect(explained).toBeGreaterThan(10);
 });

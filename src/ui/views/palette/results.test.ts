@@ -150,14 +150,14 @@ describe('the search', () => {
     );
   });
 
-  it('changes only the heading of a good match that isn’t sure', () => {
+  it('changes only the heading of a good match that isn’t sure', async () => {
     const typedTexts = fc.subarray(['append', 'get', 'log', 'entry', 'leader', 'crash', 'snapshot', 'old'], {
       minLength: 1,
     });
     const withLabel = (isSure: boolean): Faq => ({
       ask: (...given) => ({ ...faq.ask(...given), hasGoodMatch: true, isSure }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(typedTexts, (words) => {
         const [sure, unsure] = [true, false].map((isSure) =>
           resultsFor(words.join(' '), english, DEFAULT_SETUP, withLabel(isSure)),
