@@ -73,6 +73,10 @@ test('a dropped sheet in a code page is no student’s file, and the export repl
   await expect(column(page)).toBeVisible();
   await expect(page.getByRole('dialog')).not.toContainText('excel.csv');
   await expect(page.getByRole('dialog')).toContainText('notes.csv');
+
+  await page.setViewportSize({ width: 390, height: 400 });
+  await drop(page, { 'excel.csv': inCodePage });
+  await expect(page.getByRole('alert')).toBeInViewport();
 });
 
 test('a different grade stays in the sheet until the lecturer replaces it', async ({ playground, page }) => {

@@ -39,7 +39,7 @@ export const ACTION_WORDINGS: Readonly<Record<string, Untranslated>> = {
   'previous-breakpoint': later`reverse continue`,
   'next-server-step': later`step through only one server | step over`,
   'previous-server-step': later`rewind only one server`,
-  'restart-leader': later`bounce the leader | restart`,
+  'restart-leader': later`bounce the leader | restart | restart the leader`,
   'timeout-one': later`force a new election | trigger an election by hand | make a timer expire`,
   'timeout-two': later`simulate a split vote | force a tie | create two candidates`,
   'start-all': later`bring everything back up`,

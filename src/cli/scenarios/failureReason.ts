@@ -16,5 +16,5 @@ export function findFailureReason(outcome: HeadlessResult): string {
   const failed = result?.visit?.outcome;
   if (!failed || !('problem' in failed)) return '';
   const isByHand = scenario.annotations?.some((annotation) => annotation.line === line) ?? false;
-  return failureReasonText(failed.lag, result.advice, isByHand);
+  return failureReasonText(failed, result.advice, isByHand);
 }

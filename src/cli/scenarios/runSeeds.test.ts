@@ -49,13 +49,13 @@ it('gives the reason of a failed check once for each line, and never in JSON', a
     return stdout
       .split(/^FAILED/m)
       .slice(1)
-      .map((run) => [/line (\d):/.exec(run)?.[1], /Waiting doesn’t help/.test(run)]);
+      .map((run) => [/line (\d):/.exec(run)?.[1], /with a majority|There is no leader/.test(run)]);
   };
   const runs = await reasonsFor('--seeds 1..8');
   expect(new Set(runs.map(([line]) => line))).toEqual(new Set(['4', '5']));
   expect(runs).toEqual(runs.map(([line], i) => [line, runs.findIndex(([other]) => other === line) === i]));
   expect(await reasonsFor('')).toEqual([runs[0]]);
-  expect((await call('scenario', 'd.raft --json')).stdout).not.toContain('Waiting');
+  expect((await call('scenario', 'd.raft --json')).stdout).not.toMatch(/with a majority|There is no leader/);
 });
 
 it('gives the same values in the table, in JSON, and for a run alone', async () => {

@@ -70,6 +70,13 @@ it('takes the winner only from the first announcement after a member’s own can
   ]);
 });
 
+it('doesn’t name an announced leader at the end if another was announced later', () => {
+  const lost = [...starts(0, 2), ...stands(5, 2, 2), becomesFollower(6, 2), announces(6.1, 3)];
+  const statusAfter = (n: number) => analyzeLogLines([[...lost, announces(900, n)]])[0]?.status;
+  expect(statusAfter(3)).toMatchObject({ leadership: 'leader', leader: address(3) });
+  expect(statusAfter(1)).toMatchObject({ leadership: 'leader', leader: null });
+});
+
 it('doesn’t say that there was no election if a leader was announced', () => {
   const announced = [announces(0, 1), announces(180, 3)];
   for (const lines of [announced, [...starts(0, 2), ...announced]])

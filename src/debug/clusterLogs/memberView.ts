@@ -74,6 +74,10 @@ export const WITH_LEADER: ReadonlySet<LogEventKind> = new Set(['leads', 'follows
 /** After these, a member has no leader, but may find one at once. hashicorp/raft doesn't log that. */
 const UNSURE: ReadonlySet<LogEventKind> = new Set(['starts', 'steps-down', 'hears-term', 'loses-leadership']);
 
+/** Either announcement may be an old one, so after two with different names, the leader is unknown. */
+const contradictsAnnouncement = ({ leader, first }: Role, { announced }: LogEvent): boolean =>
+  leader !== null && first?.announced !== undefined && announced !== undefined && announced !== first.announced;
+
 export function nextRole(system: LogSystem, member: MemberId, old: Role, event: LogEvent): Role {
   const { kind, peer } = event;
   const term = event.term ?? event.oldTerm ?? old.term;
@@ -101,7 +105,7 @@ export function nextRole(system: LogSystem, member: MemberId, old: Role, event: 
     (kind === 'refuses-vote' && event.refusal === 'has-leader')
   ) {
     const leader = kind === 'gains-leadership' ? member : event.leader || null;
-    if (hasLeader && (leader === null || leader === old.leader)) return old;
+    if (hasLeader && (leader === null || leader === old.leader) && !contradictsAnnouncement(old, event)) return old;
     return {
       ...begins,
       role: leader === member ? 'leader' : 'follower',

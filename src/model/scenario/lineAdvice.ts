@@ -11,7 +11,7 @@ export interface ServerLag {
   readonly lost?: { readonly leader: NodeId; readonly index: LogIndex };
 }
 
-/** `wait`: the line passes as an `await` or, below `by hand`, at a later time. The others say why waiting doesn't help. */
+/** `wait`: the line passes as an `await` or, below `by hand`, at a later time. The others say what is in the way. */
 export type LineAdvice =
   | { readonly code: 'wait' | 'paused' | 'cut' | 'no-leader' }
   | { readonly code: 'no-majority'; readonly leader: NodeId }

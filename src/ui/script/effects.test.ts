@@ -83,7 +83,7 @@ it.each([
     'c1 can exchange messages only with n1. n1 couldn’t commit “put x 1”: it could reach no other voter.',
   ],
   ['link c1 > servers loss 100%', '“put x 1” waited, because c1 was cut off from n1.'],
-  ['link n2, n3 > n1 loss 100%', 'the leader n1 can’t exchange messages with a majority.'],
+  ['link n2, n3 > n1 loss 100%', 'The leader n1 can’t exchange messages with a majority.'],
 ])('after %s, a failed check says why the client waits', (fault, reason) => {
   expect(noteOf(checked(`${LED} / ${fault} / call c1 put x 1 / wait 1s / expect answered`), 8)).toContain(reason);
 });

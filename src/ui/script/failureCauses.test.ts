@@ -121,10 +121,7 @@ function reasonsOf(lines: string) {
 }
 
 it.each([
-  [
-    `${READING} / await answered`,
-    'Waiting doesn’t help, because the leader n1 can’t exchange messages with a majority.',
-  ],
+  [`${READING} / await answered`, 'The leader n1 can’t exchange messages with a majority.'],
   [`${WRITTEN} / disconnect c1 / call c1 get x / await answered`, 'c1'],
   [
     `${LED} / pause n2 / call c1 put x 1 / await answered / expect value x=1 on n2`,
@@ -136,6 +133,13 @@ it.each([
   const { note, reason } = reasonsOf(lines)!;
   expect(reason).toContain(expected);
   expect(note?.slice(-reason.length)).toBe(reason);
+});
+
+it('says that waiting doesn’t help only if it has tried that', () => {
+  const start = `${LED} / crash leader / call c1 put x 1`;
+  expect(reasonsOf(`${start} / await answered within 50`)?.reason).toBe('There is no leader.');
+  expect(reasonsOf(`${start} / await answered`)).toBeNull();
+  expect(reasonsOf(`${start} / crash n2 / expect answered`)?.reason).toBe('Waiting doesn’t help. There is no leader.');
 });
 
 it('the CLI has a reason whenever the editor has one, and it’s the same', async () => {

@@ -174,7 +174,7 @@ export function reasonText({ scenario, run }: FinishedCheck, { line, step, outco
   return sentences(
     outcome.kind === 'spoiled' && t`This fails after a command by hand.`,
     actualText(outcome.problem),
-    failureReasonText(outcome.lag, advice, isByHand),
+    failureReasonText(outcome, advice, isByHand),
   );
 }
 

@@ -1,16 +1,24 @@
 // Says why a check has failed, and whether waiting would help. For the editor and the CLI alike.
+import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
 import type { LineAdvice, ServerLag } from '../../model/scenario/lineAdvice.ts';
 import { t } from '../../translations/translate.ts';
 import { waitedText } from '../story/obstacleText.ts';
 import { andList, count, sentences } from '../text/richText.ts';
 
+interface FailedCheck {
+  readonly problem: ScriptProblem;
+  readonly lag?: ServerLag;
+}
+
 /** It's empty if the run shows no reason. `isByHand`: the check stands below `by hand`. */
 export function failureReasonText(
-  lag: ServerLag | undefined,
+  { problem, lag }: FailedCheck,
   advice: LineAdvice | undefined,
   isByHand: boolean,
 ): string {
-  return sentences(lag && lagText(lag), advice && adviceText(advice, isByHand));
+  // Only for an `expect` has the run been continued. An `await` may just have had too short a limit.
+  const hasWaited = problem.code !== 'await' && (advice?.code === 'no-leader' || advice?.code === 'no-majority');
+  return sentences(lag && lagText(lag), hasWaited && t`Waiting doesn’t help.`, advice && adviceText(advice, isByHand));
 }
 
 function lagText({ applied, committed, lost }: ServerLag): string {
@@ -28,9 +36,9 @@ function adviceText(advice: LineAdvice, isByHand: boolean): string {
     case 'cut':
       return t`It can’t exchange messages with the leader.`;
     case 'no-leader':
-      return t`Waiting doesn’t help, because there is no leader.`;
+      return t`There is no leader.`;
     case 'no-majority':
-      return t`Waiting doesn’t help, because the leader ${advice.leader} can’t exchange messages with a majority.`;
+      return t`The leader ${advice.leader} can’t exchange messages with a majority.`;
     case 'request': {
       const { op, obstacle, reachesOnly } = advice;
       return sentences(

@@ -1,7 +1,7 @@
 // Lets the lecturer choose the sheet from Canvas or Moodle, and save it with the grades.
 
 import { Download } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { columnNamed, filledSheetName, fillSheet, obviousColumn } from '../../../homework/fillSheet.ts';
 import { type Grades, hasFlaggedScore } from '../../../homework/grade.ts';
@@ -9,6 +9,7 @@ import { scaleText } from '../../../homework/gradeSheet.ts';
 import { later, t } from '../../../translations/translate.ts';
 import { downloadFile } from '../../app/files/downloadFile.ts';
 import { chooseSheet, gradingStore } from '../../app/files/grading.ts';
+import { scrollIntoSight } from '../../browser/scrollIntoSight.ts';
 import { Button } from '../../widgets/Button.tsx';
 
 const HOW_TO_EXPORT = {
@@ -100,9 +101,12 @@ export function PlatformSheet({ grades }: { readonly grades: Grades }) {
 /** Says why the latest sheet can't be used, until there is one that can. */
 export function SheetRefusal(): ReactNode {
   const refusal = useStore(gradingStore, ({ sheetRefusal }) => sheetRefusal);
+  const alert = useRef<HTMLParagraphElement>(null);
+  // A sheet can be dropped while the end of a long table is out of sight.
+  useEffect(() => void (refusal && scrollIntoSight(alert.current)), [refusal]);
   if (!refusal) return null;
   return (
-    <p role="alert" className="homework-note problem">
+    <p ref={alert} role="alert" className="homework-note problem">
       <bdi>{refusal.name}</bdi> {refusal.message}
     </p>
   );

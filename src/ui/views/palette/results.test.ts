@@ -81,6 +81,7 @@ describe('the search', () => {
     ['until leader', 'Run until leader'],
     ['n3.commitIndex >= 2', 'Run until n3.commitIndex >= 2'],
     ['add a b', 'Add a bug'],
+    ['restart the leader', 'Crash the leader and restart it'],
     ['start over', 'New cluster'],
     ['Start a quiet cluster', 'New cluster'],
     ['Set up a cluster', 'Set up the cluster'],

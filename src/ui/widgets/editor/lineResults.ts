@@ -176,7 +176,7 @@ const theme = EditorView.theme({
   '.line-note div': { whiteSpace: 'pre-wrap' },
   // An explanation follows its example, or goes below it. Whatever wraps is indented, so each example begins at the margin.
   '.line-note p': {
-    margin: 'var(--space-1) 0 0',
+    margin: 0,
     paddingLeft: 'var(--space-3)',
     textIndent: 'calc(-1 * var(--space-3))',
     color: 'var(--text-muted)',
