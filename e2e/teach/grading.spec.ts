@@ -64,6 +64,8 @@ test('a dropped sheet in a code page is no student’s file, and the export repl
 }) => {
   const inCodePage = [...Buffer.from(book('', '').replace('Ada', 'Zoë'), 'latin1')];
   await playground.open();
+  await playground.command('Grade homework');
+  await expect(page.getByRole('dialog', { name: 'Grade homework' })).toBeVisible();
   await drop(page, { 'excel.csv': inCodePage });
   await expect(page.getByRole('alert')).toContainText('excel.csv Line 2 of the sheet isn’t UTF-8');
   await drop(page, { 'ada_11_5_a.json': studentFile('Ada'), 'lesson.raft': LESSON_TEXT, 'notes.csv': 'a,b\n' });
