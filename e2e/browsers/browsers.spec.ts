@@ -171,7 +171,9 @@ const BESIDE_CHROMIUM: Checks = {
     await driver.type('; expect no leader');
     await sees('.script-verdict', 'Line 2 fails');
     await click('.button.play');
-    await driver.type('q?');
+    await driver.type('q');
+    await driver.press('Escape');
+    await driver.type('?');
     await sees('dialog h2', 'Help');
     const text = () =>
       driver.evaluate(
