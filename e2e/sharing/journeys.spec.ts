@@ -117,8 +117,6 @@ async function newUser(playground: Playground) {
     },
     async backWhilePresenting() {
       if (!isInPlay()) return;
-      // The check has opened the script, and beside it a letter is a shortcut only in the run's parts.
-      await playground.node('n1').focus();
       await playground.presentInWindow();
       await expect(page.locator('html[data-presenting]')).toBeAttached();
       await go(-1);

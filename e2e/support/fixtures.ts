@@ -218,7 +218,9 @@ export function playgroundOn(page: Page): Playground {
       await page.evaluate(() => {
         document.documentElement.requestFullscreen = () => Promise.resolve();
       });
-      await page.keyboard.press('Shift+F');
+      // Beside an editor, the key is off.
+      if (await page.locator('[data-editor]').first().isVisible()) await this.command('Presentation mode');
+      else await page.keyboard.press('Shift+F');
     },
     play: () => transport('Play').click(),
     pause: () => transport('Pause').click(),
