@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { LESSON_TEXT } from '../../src/homework/homework.fixture.ts';
 import { encodeLink } from '../../src/links/link.ts';
-import { ELECTED, linkToText } from '../support/engine.ts';
+import { ELECTED, linkToText, momentAfter } from '../support/engine.ts';
 import { expectStop, FIRST_STOPS, firstLessonAt } from '../support/firstLesson.ts';
 import { delayRequest, expect, type Playground, playgroundOn, test } from '../support/fixtures.ts';
 import { controlEngine } from '../support/heldEngine.ts';
@@ -65,6 +65,40 @@ test('a question’s controls stay where they first appear', PHONE, async ({ pla
   await expect(button(page, 'Give up')).toBeVisible();
   await expect(page.locator('.lesson-story')).toBeAttached();
   expect(await tops()).toEqual(before);
+});
+
+test('a dialog’s Close stays in place when the engine answers', { tag: '@phone' }, async ({ playground, page }) => {
+  const engine = await controlEngine(page);
+  const dialog = page.getByRole('dialog');
+  async function expectCloseToStay(opener: string, content: string): Promise<void> {
+    await engine.hold();
+    await button(page, opener).click();
+    await engine.hasReply();
+    const close = dialog.getByRole('button', { name: 'Close' });
+    const before = await close.boundingBox();
+    await engine.release();
+    await expect(dialog.locator(content).first()).toBeVisible();
+    expect.soft(await close.boundingBox(), opener).toEqual(before);
+    await expect(dialog).toBeInViewport({ ratio: 1 });
+    await close.click();
+  }
+
+  // After a jump over several steps, Share has to ask for the fingerprint.
+  const text = 'raft 1\nnodes 3  latency 10  election 500..900\nbug vote-twice\ntimeout n1, n2\n';
+  await playground.open(momentAfter(text, 'leader').link);
+  await playground.jump('Jump to the start');
+  await playground.atStep(0);
+  await playground.standsStill();
+  await expectCloseToStay('Share this moment', '.copy-link');
+  await expectCloseToStay('Compare without bugs', '[data-node]');
+
+  const chart = 'raft 1\nvary election 150..300 | election 600..900\nawait leader\nmeasure took = now\nend\n';
+  await page.goto(`./#v=1&runs=10&t=${encodeURIComponent(chart)}`);
+  await expect(page.getByText('20 runs in all')).toBeVisible();
+  await button(page, /median: pick/)
+    .last()
+    .click();
+  await expectCloseToStay('Side by side', '[data-node]');
 });
 
 test('a lesson’s end takes no tap until it has loaded, but the top bar does', PHONE, async ({ playground, page }) => {

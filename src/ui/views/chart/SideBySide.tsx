@@ -53,7 +53,7 @@ export default function SideBySide({ scenario, measure, picked: { row, seed }, o
     };
   }, [scenario, measure, row, other, seed]);
   return (
-    <Dialog title={t`Seed ${seed} under two settings`} className="compare chart-pair" onClose={onClose}>
+    <Dialog title={t`Seed ${seed} under two settings`} className="compare chart-pair growing" onClose={onClose}>
       <div className="chart-form">
         <label>
           <span>{t`Compare with`}</span>

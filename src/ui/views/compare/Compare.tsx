@@ -43,7 +43,7 @@ export default function Compare() {
   return (
     <Dialog
       title={t`Compare without bugs`}
-      className="compare"
+      className="compare growing"
       onClose={() => openDialog(null)}
       foot={found && <ComparisonPlayer comparison={comparison} playButton={moveFocus} />}
     >

@@ -146,7 +146,7 @@ function ShareMoment() {
     if (own) keepWordsForLink(pageStore, own);
   }, [own]);
   return (
-    <Dialog title={t`Share this moment`} className="share" isForm onClose={() => openDialog(null)}>
+    <Dialog title={t`Share this moment`} className="share growing" isForm onClose={() => openDialog(null)}>
       {mayAsk && (
         <div className="share-kinds" role="radiogroup" aria-label={t`What the link opens`}>
           {[false, true].map((isShown) => (
