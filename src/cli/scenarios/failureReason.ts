@@ -15,6 +15,5 @@ export function findFailureReason(outcome: HeadlessResult): string {
   const result = run?.type === 'lineResults' ? run.lines.find((other) => other.line === line) : undefined;
   const failed = result?.visit?.outcome;
   if (!failed || !('problem' in failed)) return '';
-  const isByHand = scenario.annotations?.some((annotation) => annotation.line === line) ?? false;
-  return failureReasonText(failed, result.advice, isByHand);
+  return failureReasonText(failed, result.advice, scenario, result.line);
 }

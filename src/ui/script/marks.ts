@@ -167,14 +167,13 @@ export function lateText({ total, first: { type, from, to, at } }: LateMessages)
 
 /** Says why a line failed or had no effect. */
 export function reasonText({ scenario, run }: FinishedCheck, { line, step, outcome }: LineVisit): string | null {
-  const isByHand = scenario.annotations?.some((one) => one.line === line) ?? false;
   if (outcome.kind === 'ignored') return noEffectText(outcome.refusal, outcome.needed, outcome.isByHand ?? false);
   if (!('problem' in outcome)) return null;
   const advice = run.lines.find((one) => one.line === line && one.visit?.step === step)?.advice;
   return sentences(
     outcome.kind === 'spoiled' && t`This fails after a command by hand.`,
     actualText(outcome.problem),
-    failureReasonText(outcome, advice, isByHand),
+    failureReasonText(outcome, advice, scenario, line),
   );
 }
 

@@ -1,6 +1,7 @@
 // Says why a check has failed, and whether waiting would help. For the editor and the CLI alike.
 import type { ScriptProblem } from '../../model/problems/scriptProblem.ts';
 import type { LineAdvice, ServerLag } from '../../model/scenario/lineAdvice.ts';
+import type { Scenario } from '../../model/scenario/scenario.ts';
 import { t } from '../../translations/translate.ts';
 import { waitedText } from '../story/obstacleText.ts';
 import { andList, count, sentences } from '../text/richText.ts';
@@ -10,12 +11,14 @@ interface FailedCheck {
   readonly lag?: ServerLag;
 }
 
-/** It's empty if the run shows no reason. `isByHand`: the check stands below `by hand`. */
+/** It's empty if the run shows no reason. */
 export function failureReasonText(
   { problem, lag }: FailedCheck,
   advice: LineAdvice | undefined,
-  isByHand: boolean,
+  { annotations = [] }: Scenario,
+  line: number,
 ): string {
+  const isByHand = annotations.some((annotation) => annotation.line === line);
   // Only for an `expect` has the run been continued. An `await` may just have had too short a limit.
   const hasWaited = problem.code !== 'await' && (advice?.code === 'no-leader' || advice?.code === 'no-majority');
   return sentences(lag && lagText(lag), hasWaited && t`Waiting doesn’t help.`, advice && adviceText(advice, isByHand));
