@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client';
 import './ui/theme/fonts.css';
 import './ui/theme/tokens.css';
 import './ui/theme/controls.css';
+import './ui/theme/dialogs.css';
 import './ui/theme/frame.css';
 import { startBufferingKeys } from './ui/actions/pendingKeys.ts';
 import { watchFailedImports, watchFailedStyleSheets } from './ui/app/failedDownloads.ts';
